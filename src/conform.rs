@@ -146,8 +146,6 @@ impl Args {
 fn counted(faults: &BTreeMap<&str, u64>) -> String {
     let mut faults: Vec<_> = faults.iter().collect();
     faults.sort_by_key(|(_, count)| std::cmp::Reverse(**count));
-    // The JSON report keeps the released key.
-    let shown = |(name, count): (&&str, _)| format!("{} ({count})", name.replace("lost answers", "lost responses"));
-    let faults: Vec<String> = faults.into_iter().map(shown).collect();
+    let faults: Vec<String> = faults.into_iter().map(|(name, count)| format!("{name} ({count})")).collect();
     if faults.is_empty() { "no faults".to_owned() } else { faults.join(", ") }
 }

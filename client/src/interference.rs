@@ -66,8 +66,7 @@ impl Interference {
         let (name, fault) = match rng.below(4 * EVERY) {
             0 => ("delayed requests", Fault::Delayed(delay)),
             1 => ("cut requests", Fault::Cut),
-            // This name is a released key in JSON reports.
-            2 => ("lost answers", Fault::Orphaned(Duration::ZERO)),
+            2 => ("lost responses", Fault::Orphaned(Duration::ZERO)),
             3 => ("requests that arrived after their connection broke", Fault::Orphaned(delay)),
             _ => return None,
         };

@@ -60,7 +60,7 @@ pub(super) struct RunArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=600))]
     seconds: Option<u64>,
     /// The cluster counts as stuck after this many seconds without progress [default: 30]
-    #[arg(long, alias = "patience", value_name = "N", value_parser = clap::value_parser!(u64).range(1..=600))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=600))]
     timeout: Option<u64>,
     /// A file with the id of a check on each line. These checks may fail, and are reported if they pass
     #[arg(long, value_name = "FILE")]

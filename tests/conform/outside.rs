@@ -167,7 +167,7 @@ fn released_ids_and_flags_still_work_and_people_see_the_new_names_with_the_failu
         (launch_broker(&["--listen", "127.0.0.1:0", "-c", "group.max.size=1"]), tempfile::tempdir().unwrap());
     let [expected, xml] = ["expected.txt", "report.xml"].map(|name| dir.path().join(name).to_str().unwrap().to_owned());
     let (id, name) = ("promises.groups.classic", "guarantees.groups.classic");
-    let arguments = ["--bootstrap", broker.bootstrap(), "--patience", "20", "--only", id];
+    let arguments = ["--bootstrap", broker.bootstrap(), "--timeout", "20", "--only", id];
 
     let text = String::from_utf8(conform(&[&arguments[..], &["--junit", &xml]].concat()).stdout).unwrap();
     assert_eq!(text.lines().nth(5), Some(&*format!("FAILED: {name}")), "{text}");

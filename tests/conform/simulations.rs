@@ -42,17 +42,18 @@ fn the_report_counts_transactions() {
 }
 
 #[test]
-fn the_released_names_of_parts_are_accepted_and_stay_in_the_ids() {
+fn parts_are_selected_by_their_names_or_their_ids() {
     // The shard has no seed, so nothing runs under these names.
-    let none = conform(&["--only", "promises,drills,audits,focused,days", "--seeds", "1", "--shard", "2/2"]);
+    let none =
+        conform(&["--only", "promises,timed,differential,focused,simulations", "--seeds", "1", "--shard", "2/2"]);
     let first =
         "INCOMPLETE, so nothing is claimed: this shard has none of the seeds of guarantees, timed, differential";
     assert!(none.status.code() == Some(3) && none.stdout.starts_with(first.as_bytes()), "{none:?}");
     assert_eq!(Part::named("answers"), Some(Part::Responses));
 
-    let report = crate::json(&conform(&["--only", "audits", "--seed", "4", "--format", "json"]));
+    let report = crate::json(&conform(&["--only", "differential", "--seed", "4", "--format", "json"]));
     let check = crate::check(&report, "differential, seed 4");
-    assert_eq!((&check["id"], &check["result"]), (&"audits, seed 4".into(), &"passed".into()));
+    assert_eq!((&check["id"], &check["result"]), (&"differential, seed 4".into(), &"passed".into()));
     assert_eq!(check["again"], "bellwether conform --only differential --seed 4");
 }
 

@@ -27,7 +27,7 @@ struct Guarantee {
     check: fn(Probe) -> Boxed<'static, Checked>,
 }
 
-// Released ids begin with `promises`. Reports show them with `guarantees`.
+// The ids begin with `promises`. Reports show them with `guarantees`.
 macro_rules! guarantee {
     ($id:literal, $check:expr, [$($source:literal),*], $about:literal) => {
         Guarantee { id: concat!("promises.", $id), about: $about, sources: &[$($source),*], check: |probe| Box::pin($check(probe)) }

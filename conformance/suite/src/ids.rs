@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_and_its_released_id_select_the_same_checks() {
+    fn a_name_and_its_id_select_the_same_checks() {
         let ids: Vec<String> = crate::checks().into_iter().map(|check| check.id).collect();
         let text = "responses.produce\nanswers.produce\nguarantees # all\npromises\nhistories.calm";
         assert_eq!(parse_expected_failures(text, &ids).unwrap(), ["answers.produce", "histories.calm", "promises"]);

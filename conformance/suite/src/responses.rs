@@ -29,7 +29,7 @@ const ATTEMPTS: usize = 3;
 
 fn check(script: &PortableScript) -> Check {
     let about = format!("The requests of the script `{}` get the same responses as from Apache Kafka.", script.name);
-    // Released ids begin with `answers`. Reports show them with `responses`.
+    // The ids begin with `answers`. Reports show them with `responses`.
     Check::new(&format!("answers.{}", script.name.replace('_', "-")), &about, &[])
 }
 

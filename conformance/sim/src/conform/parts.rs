@@ -35,9 +35,9 @@ impl Part {
     pub const ALL: [Part; 6] =
         [Part::Responses, Part::Guarantees, Part::Timed, Part::Differential, Part::Focused, Part::Simulations];
 
-    /// The part with this name. Both the displayed name and the permanent name in ids are accepted.
+    /// The part with this name. Its name in ids is accepted too.
     pub fn named(name: &str) -> Option<Part> {
-        Part::ALL.into_iter().find(|part| part.name() == name || part.released_name() == name)
+        Part::ALL.into_iter().find(|part| part.name() == name || part.id() == name)
     }
 
     /// The name that people see.
@@ -52,15 +52,13 @@ impl Part {
         }
     }
 
-    /// The name in JSON ids, JUnit names and file names, which programs depend on.
-    fn released_name(self) -> &'static str {
+    /// The name in JSON ids, JUnit names and file names. The parts that a real cluster has too are named as in the ids
+    /// of its checks.
+    fn id(self) -> &'static str {
         match self {
             Part::Responses => "answers",
             Part::Guarantees => "promises",
-            Part::Timed => "drills",
-            Part::Differential => "audits",
-            Part::Focused => "focused",
-            Part::Simulations => "days",
+            Part::Timed | Part::Differential | Part::Focused | Part::Simulations => self.name(),
         }
     }
 }
@@ -119,9 +117,9 @@ impl Task {
         self.label(self.part().name())
     }
 
-    /// The permanent id, for JSON and JUnit.
+    /// The id for JSON and JUnit.
     pub fn id(self) -> String {
-        self.label(self.part().released_name())
+        self.label(self.part().id())
     }
 
     fn label(self, part: &str) -> String {
@@ -155,7 +153,7 @@ impl Task {
         let prefix = match self {
             Task::Timed(name, _) => name,
             Task::Focused(workload, _) => workload.flag().trim_start_matches([' ', '-']),
-            _ => self.part().released_name(),
+            _ => self.part().id(),
         };
         if let Some(path) = out.map(|out| out.join(format!("{prefix}-{}", result.trace.path.display()))) {
             std::fs::write(&path, result.text()).map_err(|error| format!("{}: {error}", path.display()))?;
