@@ -5,7 +5,7 @@ use std::time::Duration;
 use bellwether_model::kafka::Protocol;
 use bellwether_oracle::Unchecked;
 use bellwether_suite::verify::{Conclusion, Report};
-use bellwether_workload::verify::QuorumReport;
+use bellwether_workload::verify::ClusterReport;
 use serde_json::{Value, json};
 
 use crate::report::thousands;
@@ -61,7 +61,7 @@ fn headline(report: &Report) -> String {
                 (report.check.violated(), "a model violates an invariant"),
                 (report.rejected().is_some(), "the model does not explain the cluster's traces"),
                 (!report.anomalies().is_empty(), "clients saw anomalies"),
-                (run.is_some_and(|run| !run.cluster.findings.is_empty()), "the cluster failed a check"),
+                (run.is_some_and(|run| !run.findings.is_empty()), "the cluster failed a check"),
             ],
         ),
         Conclusion::Incomplete => (
@@ -90,13 +90,13 @@ fn problems(report: &Report) -> Vec<Section> {
             "see `bellwether validate` with these traces".into(),
         ]
     });
-    let records = run.cluster.judgement.anomalies.iter().take(SHOWN).map(ToString::to_string);
+    let records = run.judgement.anomalies.iter().take(SHOWN).map(ToString::to_string);
     let transactions = run.transactions.anomalies.iter().take(SHOWN).map(ToString::to_string);
     let shares = run.shares.anomalies.iter().take(SHOWN).map(|(_, anomaly)| anomaly.clone());
     vec![
         ("rejected", rejected.unwrap_or_default()),
         ("anomaly", records.chain(transactions).chain(shares).collect()),
-        ("failure", run.cluster.findings.iter().take(SHOWN).cloned().collect()),
+        ("failure", run.findings.iter().take(SHOWN).cloned().collect()),
     ]
 }
 
@@ -117,24 +117,22 @@ fn of_model(report: &Report) -> Vec<String> {
     ]
 }
 
-fn of_cluster(run: &QuorumReport, seconds: f64) -> Vec<String> {
-    let failovers =
-        Vec::from_iter(run.cluster.failovers.iter().map(|time| milliseconds(time).to_string())).join(" and ");
-    let (kills, survived) =
-        (run.cluster.kills, if run.cluster.findings.is_empty() { "survived" } else { "NOT survived" });
+fn of_cluster(run: &ClusterReport, seconds: f64) -> Vec<String> {
+    let failovers = Vec::from_iter(run.failovers.iter().map(|time| milliseconds(time).to_string())).join(" and ");
+    let (kills, survived) = (run.kills, if run.findings.is_empty() { "survived" } else { "NOT survived" });
     let leader = format!("{kills} kills of the leader {survived}, failover took {failovers} ms");
     let controller =
         |ms| format!("the active controller was killed too, and its successor created a topic {ms} ms later");
     let mut lines = vec![format!("3 brokers and 3 controllers, {seconds:.1} s: {leader}")];
-    lines.extend(run.failovers.iter().map(milliseconds).map(controller));
+    lines.extend(run.controller_failovers.iter().map(milliseconds).map(controller));
     lines
 }
 
-fn of_clients(run: &QuorumReport) -> Vec<String> {
-    if !run.cluster.complete {
+fn of_clients(run: &ClusterReport) -> Vec<String> {
+    if !run.complete {
         return vec!["the log was not read back".into()];
     }
-    let (records, transactions, shares) = (&run.cluster.judgement, run.transactions.counts, run.shares.counts);
+    let (records, transactions, shares) = (&run.judgement, run.transactions.counts, run.shares.counts);
     let (acknowledged, found) = (thousands(records.acknowledged), thousands(records.found));
     let order = match records.anomalies.len() {
         0 => "in order".into(),
@@ -150,21 +148,20 @@ fn of_clients(run: &QuorumReport) -> Vec<String> {
     ]
 }
 
-fn of_traces(report: &Report, run: &QuorumReport) -> String {
+fn of_traces(report: &Report, run: &ClusterReport) -> String {
     let coverage = report.coverage();
     let (seen, missing) = (coverage.actions.len(), coverage.missing_actions().len());
     let actions = format!("{seen} of the model's {} actions occurred", seen + missing);
     let result = if report.accepted() { "accepted" } else { "REJECTED" };
-    let (events, files) = (thousands(report.events()), run.cluster.traces.len());
+    let (events, files) = (thousands(report.events()), run.traces.len());
     let seconds: f64 = report.verdicts.iter().map(|verdict| verdict.seconds).sum();
     format!("{events} events of {files} processes validated, {seconds:.1} s: {result}, {actions}")
 }
 
 pub(super) fn json(report: &Report) -> Value {
     let run = report.run.as_ref();
-    let cluster = run.map(|run| &run.cluster);
-    let judgement = cluster.map(|cluster| &cluster.judgement);
-    let failovers = cluster.map(|cluster| Vec::from_iter(cluster.failovers.iter().map(milliseconds)));
+    let judgement = run.map(|run| &run.judgement);
+    let failovers = run.map(|run| Vec::from_iter(run.failovers.iter().map(milliseconds)));
     let coverage = report.coverage();
     json!({
         "command": "verify",
@@ -172,10 +169,10 @@ pub(super) fn json(report: &Report) -> Value {
         "ok": report.conclusion() == Conclusion::Holds,
         "complete": report.conclusion() != Conclusion::Incomplete,
         "check": {"command": report.check.command, "ok": report.check.ok, "models": report.check.models},
-        "kills": cluster.map(|cluster| cluster.kills),
+        "kills": run.map(|run| run.kills),
         "failovers_ms": failovers,
-        "controller_kills": run.map(|run| run.kills),
-        "controller_failovers_ms": run.map(|run| Vec::from_iter(run.failovers.iter().map(milliseconds))),
+        "controller_kills": run.map(|run| run.controller_kills),
+        "controller_failovers_ms": run.map(|run| Vec::from_iter(run.controller_failovers.iter().map(milliseconds))),
         "acknowledged": judgement.map(|judgement| judgement.acknowledged),
         "found": judgement.map(|judgement| judgement.found),
         "acknowledged_acks_1": judgement.map(|judgement| judgement.acknowledged_weakly),
@@ -184,7 +181,7 @@ pub(super) fn json(report: &Report) -> Value {
         "transactions": run.map(|run| run.transactions.counts),
         "shares": run.map(|run| run.shares.counts),
         "anomalies": report.anomalies(),
-        "findings": cluster.map(|cluster| &cluster.findings),
+        "findings": run.map(|run| &run.findings),
         "events": report.events(),
         "accepted": report.accepted(),
         "unchecked": coverage.unchecked,
@@ -192,7 +189,7 @@ pub(super) fn json(report: &Report) -> Value {
             "file": r.file, "line": r.line, "event": r.event, "id": r.id, "why": r.why,
         })),
         "coverage": {"actions": coverage.actions, "missing": coverage.missing_actions()},
-        "traces": report.kept.as_ref().and(cluster).map(|cluster| &cluster.traces),
+        "traces": report.kept.as_ref().and(run).map(|run| &run.traces),
         "seconds": report.seconds,
     })
 }
@@ -207,12 +204,18 @@ mod tests {
     use bellwether_model::check;
     use bellwether_oracle::{Coverage, RejectedAt, Verdict};
     use bellwether_workload::history::{Anomaly, Judgement, TransactionAnomalyKind};
-    use bellwether_workload::verify::ClusterReport;
 
     fn report() -> Report {
         let check = check::Report::new(Protocol::Design);
         let judgement = Judgement { acknowledged: 1234, found: 1234, ..Judgement::default() };
-        let cluster = ClusterReport { judgement, complete: true, kills: 2, ..ClusterReport::default() };
+        let mut run = ClusterReport {
+            judgement,
+            complete: true,
+            kills: 2,
+            controller_kills: 1,
+            controller_failovers: vec![Duration::from_millis(640)],
+            ..ClusterReport::default()
+        };
         let verdict = Verdict {
             run: "r".into(),
             files: vec![("node-1.ndjson".into(), 77)],
@@ -222,8 +225,6 @@ mod tests {
             coverage: Coverage::default(),
             seconds: 0.1,
         };
-        let mut run = QuorumReport::default();
-        (run.cluster, run.kills, run.failovers) = (cluster, 1, vec![Duration::from_millis(640)]);
         let counts = &mut run.transactions.counts;
         (counts.committed, counts.aborted, counts.exactly_once, counts.read) = (12, 3, 24, 48);
         run.shares.counts.finished = 7;
@@ -231,7 +232,7 @@ mod tests {
         Report { check, check_seconds: 1.0, run, run_seconds: 2.0, verdicts, kept: None, seconds: 3.0 }
     }
 
-    fn run(report: &mut Report) -> &mut QuorumReport {
+    fn run(report: &mut Report) -> &mut ClusterReport {
         report.run.as_mut().unwrap()
     }
 
@@ -257,8 +258,8 @@ mod tests {
         let lost = Anomaly::Lost { partition: 0, offset: Some(7), value: "'x'".into() };
         let cases: [fn(&mut Report, Anomaly); 4] = [
             |report, _| run(report).transactions.anomalies.push(TransactionAnomalyKind::Torn.with("a#1".into())),
-            |report, lost| run(report).cluster.judgement.anomalies.push(lost),
-            |report, _| run(report).cluster.findings.push("stuck".into()),
+            |report, lost| run(report).judgement.anomalies.push(lost),
+            |report, _| run(report).findings.push("stuck".into()),
             |report, _| {
                 let at = RejectedAt {
                     file: "node-1.ndjson".into(),
@@ -298,7 +299,7 @@ mod tests {
         assert_eq!(report.conclusion(), Conclusion::Incomplete);
         assert_eq!((&json(&report)["ok"], &json(&report)["complete"]), (&json!(false), &json!(false)));
 
-        run(&mut report).cluster.findings.push("stuck".into());
+        run(&mut report).findings.push("stuck".into());
         assert_eq!(report.conclusion(), Conclusion::Violated);
     }
 
@@ -310,7 +311,7 @@ mod tests {
             |report| run(report).transactions.counts.aborted = 0,
             |report| report.check.ok = false,
             |report| report.run = None,
-            |report| run(report).cluster.complete = false,
+            |report| run(report).complete = false,
             |report| report.verdicts.clear(),
         ];
         for (i, case) in cases.into_iter().enumerate() {

@@ -13,7 +13,7 @@ use bellwether_client::{Acks, Client, ClientConfig, Partition, ResponseError};
 use bellwether_trace::NodeId;
 use bellwether_wire::batch;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
-use bellwether_workload::verify::{Plan, QuorumPlan, run_with_quorum};
+use bellwether_workload::verify::{self, Plan};
 
 use crate::common::assert_valid;
 use crate::support::{BELLWETHER, PROCESS_TIMEOUT};
@@ -60,18 +60,25 @@ async fn nothing_acknowledged_is_lost_in_6_kills_of_the_active_controller() {
 /// Kills the active controller this many times, under load.
 async fn nothing_is_lost_in(kills: u32) {
     let dir = tempfile::tempdir().unwrap();
-    let plan = Plan { kills: 0, pace: Duration::from_millis(80), batches_between: 2, ..Plan::default() };
-    let mut quorum = QuorumPlan::new(&[1, 2, 3], kills);
-    quorum.groups = true;
-    let report = run_with_quorum(ClusterSpec::new(BELLWETHER, dir.path()), &plan, &quorum, |_| {}).await.unwrap();
-    let (cluster, transactions) = (&report.cluster, &report.transactions);
-    let failovers: Vec<_> = report.failovers.iter().map(Duration::as_millis).collect();
+    let plan = Plan {
+        controllers: vec![1, 2, 3],
+        controller_kills: kills,
+        kills: 0,
+        groups: true,
+        shares: false,
+        pace: Duration::from_millis(80),
+        batches_between: 2,
+        ..Plan::default()
+    };
+    let report = verify::run(ClusterSpec::new(BELLWETHER, dir.path()), &plan, |_| {}).await.unwrap();
+    let transactions = &report.transactions;
+    let failovers: Vec<_> = report.controller_failovers.iter().map(Duration::as_millis).collect();
     println!("from each kill to a created topic, in ms: {failovers:?}");
-    println!("{} records acknowledged, {} found", cluster.judgement.acknowledged, cluster.judgement.found);
+    println!("{} records acknowledged, {} found", report.judgement.acknowledged, report.judgement.found);
     println!("{}", transactions.counts);
-    assert!(cluster.ok() && cluster.complete && failovers.len() == kills as usize, "{cluster:#?}");
+    assert!(report.ok() && report.complete && failovers.len() == kills as usize, "{report:#?}");
     assert!(transactions.anomalies.is_empty() && transactions.counts.are_evidence(), "{transactions:#?}");
-    println!("{} events of {} processes accepted", assert_valid(&cluster.traces), cluster.traces.len());
+    println!("{} events of {} processes accepted", assert_valid(&report.traces), report.traces.len());
     if let Ok(limit) = std::env::var("BELLWETHER_FAILOVER_MS") {
         let limit: u128 = limit.parse().expect("BELLWETHER_FAILOVER_MS is not a number");
         assert!(failovers.iter().all(|ms| *ms <= limit), "a failover took more than {limit} ms");

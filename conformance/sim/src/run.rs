@@ -17,7 +17,7 @@ use bellwether_workload::history::{
 };
 use bellwether_workload::journal::Journal;
 use bellwether_workload::load::{self, Load, LoadConfig, QueueLoad, SharedHistory, TransactionLoad};
-use bellwether_workload::verify::{Plan, QuorumPlan, QuorumReport, carry_out_with_quorum};
+use bellwether_workload::verify::{Plan, carry_out};
 
 use crate::activity::{self, Activity};
 use crate::budget::Budget;
@@ -127,18 +127,15 @@ pub fn run(simulation: &Simulation, rules: Rules) -> RunResult {
 
 /// Runs the cluster part of `bellwether verify` in simulated time.
 pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> RunResult {
-    let mut controllers = QuorumPlan::default();
-    controllers.shares = true;
-    let quorum = Quorum { controllers: controllers.controllers.clone(), ..Quorum::default() };
+    let quorum = Quorum { controllers: plan.controllers.clone(), ..Quorum::default() };
     let setup = ClusterConfig { settings: QueueLoad::BROKER_CONFIG.into(), ..ClusterConfig::new(quorum, rules) };
     simulate(("verify", seed), setup, async |cluster| {
-        let QuorumReport { cluster: report, transactions, shares, .. } =
-            carry_out_with_quorum(cluster, plan, &controllers, |_| {}).await;
+        let report = carry_out(cluster, plan, |_| {}).await;
         let mut anomalies = BTreeMap::new();
         report.judgement.anomalies.iter().for_each(|anomaly| *anomalies.entry(anomaly.kind()).or_default() += 1);
         let wrong = report.judgement.anomalies.iter().map(ToString::to_string);
         let findings = report.findings.into_iter().chain(wrong).collect();
-        Observed { findings, anomalies, ..Observed::default() }.with(&transactions).with_queue(shares)
+        Observed { findings, anomalies, ..Observed::default() }.with(&report.transactions).with_queue(report.shares)
     })
 }
 
@@ -254,7 +251,7 @@ async fn run_load(simulation: &Simulation, cluster: &mut Cluster) -> Result<Obse
     }
     let transactions = async {
         match transactions {
-            Some(load) => load.finish().await,
+            Some(load) => load.finish(std::future::pending()).await,
             None => Default::default(),
         }
     };
@@ -297,7 +294,7 @@ async fn start_transactions(
     if simulation.transaction_version < KIP_890 {
         client.downgrade_feature("transaction.version", simulation.transaction_version).await?;
     }
-    let mut load = TransactionLoad::prepare_with(client, cluster.journal.clone()).await?;
+    let mut load = TransactionLoad::prepare(client, cluster.journal.clone()).await?;
     for (number, plan) in &simulation.transactional {
         load.start(plan, simulation.seed, |work| cluster.world.start(host(CLIENTS + *number as NodeId), work));
     }

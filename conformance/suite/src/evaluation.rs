@@ -2,7 +2,9 @@
 
 use crate::{Check, CheckStatus, Report, covers};
 
+/// The results of a run, with what the user asked for and expects.
 pub struct Evaluation {
+    /// The result of each check.
     pub report: Report,
     /// The checks, and groups of checks, that were asked for by name.
     pub only: Vec<String>,
@@ -69,6 +71,7 @@ impl Evaluation {
         self.unchecked().next().is_none() && !self.report.checks.iter().any(|check| self.is_missing(check))
     }
 
+    /// 1 for an unexpected failure, 2 if a node's command failed, 3 for an incomplete run, and otherwise 0.
     pub fn exit_code(&self) -> u8 {
         match (self.failures().next(), &self.report.node_error) {
             (Some(_), _) => 1,

@@ -9,6 +9,7 @@ const RENAMED: [(&str, &str); 2] = [("answers", "responses"), ("promises", "guar
 /// Text that selects no check.
 #[derive(PartialEq, Eq, Debug)]
 pub struct UnknownCheck {
+    /// The text as the user wrote it.
     pub typed: String,
     /// The most similar name of a check, or of a group of checks.
     pub nearest: String,

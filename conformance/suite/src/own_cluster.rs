@@ -8,7 +8,7 @@ use bellwether_oracle::reader::{Run, read_runs};
 use bellwether_oracle::{Rules, Verdict, judge};
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::load::TransactionLoad;
-use bellwether_workload::verify::QuorumPlan;
+use bellwether_workload::verify::Plan;
 
 use crate::report::NotPassed;
 use crate::{Check, NodeFault, Nodes, Options, Report, Suite};
@@ -23,11 +23,14 @@ const CONFIG: [(&str, &str); 4] = [
 
 /// The folder in which a cluster keeps its data, logs and traces.
 pub enum RunDir {
+    /// A folder that the user has named.
     Given(PathBuf),
+    /// A folder that is removed after a run without failures.
     Temporary(tempfile::TempDir),
 }
 
 impl RunDir {
+    /// Uses the given folder, unless it has the data of an earlier run. Without one, creates a temporary folder.
     pub fn new(given: Option<PathBuf>) -> anyhow::Result<RunDir> {
         let Some(dir) = given else {
             let dir = tempfile::Builder::new().prefix("bellwether-verify-").tempdir();
@@ -38,6 +41,7 @@ impl RunDir {
         Ok(RunDir::Given(dir))
     }
 
+    /// Where the folder is.
     pub fn path(&self) -> &Path {
         match self {
             RunDir::Given(dir) => dir,
@@ -81,7 +85,7 @@ pub async fn run(
     spec.config.extend(config.map(|(name, value)| (name.to_string(), value.to_string())));
 
     progress("starting the cluster");
-    let controllers = QuorumPlan::default().controllers;
+    let controllers = Plan::default().controllers;
     let mut cluster = Cluster::new(spec, &controllers)?;
     cluster.start_all().await?;
     options.bootstrap = cluster.bootstrap();

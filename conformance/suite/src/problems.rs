@@ -12,6 +12,7 @@ use crate::{Check, CheckStatus, Example};
 
 /// The failures that show the same observation.
 pub struct Problem<'a> {
+    /// How much harm it does.
     pub severity: Severity,
     /// A word for it: an anomaly, an API or a check.
     pub label: &'a str,

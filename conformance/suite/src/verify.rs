@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use bellwether_model::check;
 use bellwether_oracle::{Coverage, RejectedAt, Verdict, validate_files};
 use bellwether_workload::cluster::ClusterSpec;
-use bellwether_workload::verify::{Plan, QuorumPlan, QuorumReport, run_with_quorum};
+use bellwether_workload::verify::{self, ClusterReport, Plan};
 
 use crate::own_cluster::RunDir;
 
@@ -18,6 +18,7 @@ const EXPLORATION: Duration = Duration::from_secs(60);
 /// The time limit for the cluster run. Beyond it, the run is incomplete. A good run takes a few seconds.
 const CLUSTER: Duration = Duration::from_secs(120);
 
+/// The program that runs the cluster, and where it keeps its files.
 pub struct Options {
     /// The program with the subcommand `broker`.
     pub program: PathBuf,
@@ -29,23 +30,30 @@ pub struct Options {
 
 /// The results of all three steps.
 pub struct Report {
+    /// The result of exploring the models.
     pub check: check::Report,
+    /// How long the exploration took.
     pub check_seconds: f64,
     /// None if the cluster run was stopped.
-    pub run: Option<QuorumReport>,
+    pub run: Option<ClusterReport>,
+    /// How long the cluster run took.
     pub run_seconds: f64,
     /// The oracle's verdicts on the traces.
     pub verdicts: Vec<Verdict>,
     /// Where data, logs and traces were kept, if they were.
     pub kept: Option<PathBuf>,
+    /// How long all steps took.
     pub seconds: f64,
 }
 
 /// The overall result.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Conclusion {
+    /// Every step ran to its end, and found nothing wrong.
     Holds,
+    /// A model, a client or a trace shows a violation.
     Violated,
+    /// Nothing is violated, but too little was checked to claim more.
     Incomplete,
 }
 
@@ -69,7 +77,7 @@ pub fn run(
     let run_seconds = begun_run.elapsed().as_secs_f64();
 
     progress("validating the traces");
-    let verdicts = run.as_ref().map(|run| validate_files(&run.cluster.traces)).transpose()?.unwrap_or_default();
+    let verdicts = run.as_ref().map(|run| validate_files(&run.traces)).transpose()?.unwrap_or_default();
     let seconds = begun.elapsed().as_secs_f64();
     let mut report = Report { check, check_seconds, run, run_seconds, verdicts, kept: None, seconds };
     report.kept = dir.keep_if(report.conclusion() == Conclusion::Violated);
@@ -90,14 +98,13 @@ async fn drive(
     spec: ClusterSpec,
     stop: impl Future<Output = io::Result<()>>,
     progress: impl Fn(&str),
-) -> anyhow::Result<Option<QuorumReport>> {
-    let (plan, mut quorum) = (Plan::default(), QuorumPlan::default());
-    quorum.shares = true;
+) -> anyhow::Result<Option<ClusterReport>> {
+    let plan = Plan::default();
     tokio::select! {
         // `stop` comes first, so that it can install its signal handlers before any process starts.
         biased;
         stopped = stop => Ok(stopped.map(|()| None)?),
-        report = tokio::time::timeout(CLUSTER, run_with_quorum(spec, &plan, &quorum, progress)) => {
+        report = tokio::time::timeout(CLUSTER, verify::run(spec, &plan, progress)) => {
             Ok(report.ok().transpose()?)
         }
     }
@@ -118,7 +125,7 @@ impl Report {
     }
 
     fn conclusion_of_checked(&self) -> Conclusion {
-        let has_findings = self.run.as_ref().is_some_and(|run| !run.cluster.findings.is_empty());
+        let has_findings = self.run.as_ref().is_some_and(|run| !run.findings.is_empty());
         if self.check.violated() || has_findings || !self.anomalies().is_empty() || self.rejected().is_some() {
             Conclusion::Violated
         } else if self.check.ok && self.has_enough_operations() && self.accepted() {
@@ -130,16 +137,16 @@ impl Report {
 
     /// Whether the cluster run reached its end, with enough transactions and share group records to check.
     pub fn has_enough_operations(&self) -> bool {
-        self.run.as_ref().is_some_and(|run| {
-            run.cluster.complete && run.transactions.counts.are_evidence() && run.shares.counts.finished > 0
-        })
+        self.run
+            .as_ref()
+            .is_some_and(|run| run.complete && run.transactions.counts.are_evidence() && run.shares.counts.finished > 0)
     }
 
     /// How often clients saw each kind of anomaly.
     pub fn anomalies(&self) -> BTreeMap<&'static str, u64> {
         let mut counts: BTreeMap<&'static str, u64> = BTreeMap::new();
         let Some(run) = &self.run else { return counts };
-        let records = run.cluster.judgement.anomalies.iter().map(|anomaly| anomaly.kind());
+        let records = run.judgement.anomalies.iter().map(|anomaly| anomaly.kind());
         let shares = run.shares.anomalies.iter().map(|(kind, _)| *kind);
         let transactions = run.transactions.anomalies.iter().map(|anomaly| anomaly.kind.key());
         for kind in records.chain(shares).chain(transactions) {
@@ -153,18 +160,22 @@ impl Report {
         !self.verdicts.is_empty() && self.verdicts.iter().all(|verdict| verdict.accepted)
     }
 
+    /// The first event that the model does not explain.
     pub fn rejected(&self) -> Option<&RejectedAt> {
         self.verdicts.iter().find_map(|verdict| verdict.rejected_at.as_ref())
     }
 
+    /// The number of events in all traces.
     pub fn events(&self) -> u64 {
         self.verdicts.iter().map(Verdict::events).sum()
     }
 
+    /// The number of distinct states in all searches.
     pub fn states(&self) -> u64 {
         self.check.models.iter().filter_map(|model| model.distinct).sum()
     }
 
+    /// Which of the model's actions occurred in any trace.
     pub fn coverage(&self) -> Coverage {
         let mut all = Coverage::default();
         self.verdicts.iter().for_each(|verdict| all.add(&verdict.coverage));

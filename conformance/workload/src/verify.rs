@@ -9,6 +9,7 @@
 //! With transactions, processors of both protocols and consumers with `read_committed` run through the same kills. With a
 //! quorum, the active controller is killed first, so that its successor elects the leaders.
 
+mod plan;
 mod probes;
 mod quorum;
 
@@ -20,71 +21,39 @@ use bellwether_env::{task, time};
 use bellwether_trace::NodeId;
 
 use crate::cluster::{Cluster, ClusterError, ClusterSpec};
-use crate::history::{Judgement, TopicPartition, TransactionJudgement};
+use crate::history::{Judgement, QueueJudgement, TopicPartition, TransactionJudgement};
 use crate::journal::Journal;
-use crate::load::{
-    ClientPlan, Load, LoadConfig, ProcessorPlan, QueueLoad, QueuePlan, SharedHistory, TransactionLoad,
-    TransactionalPlan, lock,
-};
+use crate::load::{Load, LoadConfig, QueueLoad, QueuePlan, SharedHistory, TransactionLoad, lock};
 use crate::processes::Processes;
-use bellwether_client::{Client, ClientConfig, ClientError, Topic, TransactionProtocol};
+use bellwether_client::{Client, ClientConfig, ClientError, Topic};
+pub use plan::Plan;
 use probes::Probes;
-pub use quorum::{QuorumPlan, QuorumReport};
 
 const TOPIC: &str = "verify";
 const REPLICATION: usize = 3;
 const MIN_ISR: &str = "2";
 
-/// Parameters of the run.
-#[derive(Clone, Debug)]
-pub struct Plan {
-    /// How often the leader of partition 0 is killed.
-    pub kills: u32,
-    /// At the end, kill two brokers together and restart them: writes must stop in between, and then resume. While they
-    /// are down, and afterwards, partition 0 is reassigned and min.insync.replicas changed.
-    pub starve: bool,
-    /// Number of partitions, each with three replicas.
-    pub partitions: i32,
-    /// Records per batch of the producer with acks=all.
-    pub batch: usize,
-    /// Bytes per record.
-    pub value_bytes: usize,
-    /// Pause between two batches of the producer with acks=all.
-    pub pace: Duration,
-    /// Minimum number of batches acknowledged before and after each kill.
-    pub batches_between: u64,
-    /// How long the cluster may take to make progress after each step before it counts as stuck.
-    pub patience: Duration,
-}
-
-impl Default for Plan {
-    fn default() -> Plan {
-        Plan {
-            kills: 2,
-            starve: false,
-            partitions: 3,
-            batch: 10,
-            value_bytes: 100,
-            pace: Duration::from_millis(3),
-            batches_between: 100,
-            patience: Duration::from_secs(15),
-        }
-    }
-}
-
 /// The results of a run.
 #[derive(Clone, Debug, Default)]
 pub struct ClusterReport {
-    /// The judgement on what clients saw.
+    /// What producers and readers saw.
     pub judgement: Judgement,
+    /// What transactional clients saw.
+    pub transactions: TransactionJudgement,
+    /// What the members of the share group saw.
+    pub shares: QueueJudgement,
     /// Other failures: a node that exited unexpectedly, a stuck cluster, a consumer position that is gone.
     pub findings: Vec<String>,
-    /// Number of nodes killed with SIGKILL.
+    /// Number of brokers killed with SIGKILL.
     pub kills: u32,
+    /// How often the active controller was killed.
+    pub controller_kills: u32,
     /// Whether the plan was completed and the whole log read back.
     pub complete: bool,
     /// Time from each kill of a leader until clients see a new one.
     pub failovers: Vec<Duration>,
+    /// Time from each kill of the active controller until the cluster has acknowledged a new topic.
+    pub controller_failovers: Vec<Duration>,
     /// The trace files of all processes.
     pub traces: Vec<PathBuf>,
 }
@@ -92,98 +61,39 @@ pub struct ClusterReport {
 impl ClusterReport {
     /// Whether clients saw nothing wrong.
     pub fn ok(&self) -> bool {
-        self.findings.is_empty() && self.judgement.anomalies.is_empty()
+        self.findings.is_empty()
+            && self.judgement.anomalies.is_empty()
+            && self.transactions.anomalies.is_empty()
+            && self.shares.anomalies.is_empty()
     }
 }
 
-/// Runs the plan. Returns an error only if the cluster did not start; later failures are in the report.
-pub async fn run(spec: ClusterSpec, plan: &Plan, progress: impl Fn(&str)) -> Result<ClusterReport, ClusterError> {
-    Ok(start_and_drive(spec, plan, &QuorumPlan::single(), &[], progress).await?.cluster)
-}
-
-/// Like [`run`], with transactional clients beside the others.
-pub async fn run_with_transactions(
-    spec: ClusterSpec,
-    plan: &Plan,
-    progress: impl Fn(&str),
-) -> Result<(ClusterReport, TransactionJudgement), ClusterError> {
-    let report = run_with_quorum(spec, plan, &QuorumPlan::single(), progress).await?;
-    Ok((report.cluster, report.transactions))
-}
-
-/// Like [`run_with_transactions`], with several controllers, of which the active one is killed too.
-pub async fn run_with_quorum(
-    mut spec: ClusterSpec,
-    plan: &Plan,
-    quorum: &QuorumPlan,
-    progress: impl Fn(&str),
-) -> Result<QuorumReport, ClusterError> {
-    // The coordinators' topics must be as durable as the output.
-    let config =
-        TransactionLoad::BROKER_CONFIG.iter().chain(&[("min.insync.replicas", MIN_ISR)]).chain(quorum.config());
-    let config = config.chain(QueueLoad::BROKER_CONFIG.iter().filter(|_| quorum.shares));
-    spec.config.splice(0..0, config.map(|(name, value)| (name.to_string(), value.to_string())));
-    start_and_drive(spec, plan, quorum, &plan.transactional_clients(), progress).await
-}
-
-async fn start_and_drive(
-    spec: ClusterSpec,
-    plan: &Plan,
-    quorum: &QuorumPlan,
-    transactional: &[TransactionalPlan],
-    progress: impl Fn(&str),
-) -> Result<QuorumReport, ClusterError> {
+/// Starts a cluster, and runs the plan. Returns an error only if the cluster did not start; later failures are in the
+/// report.
+pub async fn run(mut spec: ClusterSpec, plan: &Plan, progress: impl Fn(&str)) -> Result<ClusterReport, ClusterError> {
+    let config = plan.broker_config().into_iter().map(|(name, value)| (name.to_owned(), value.to_owned()));
+    spec.config.splice(0..0, config);
     progress("starting the cluster");
-    let mut cluster = Cluster::new(spec, &quorum.controllers)?;
+    let mut cluster = Cluster::new(spec, &plan.controllers)?;
     cluster.start_all().await?;
-    let mut report = drive(&mut cluster, plan, quorum, transactional, progress).await;
-    report.cluster.kills = cluster.kills() - report.kills;
-    report.cluster.traces = cluster.traces().to_vec();
+    let mut report = carry_out(&mut cluster, plan, progress).await;
+    report.kills = cluster.kills() - report.controller_kills;
+    report.traces = cluster.traces().to_vec();
     Ok(report)
 }
 
-/// Runs the plan on a running cluster, and stops the cluster at the end. The caller fills in the report's kills and
-/// traces.
+/// Runs the plan on a running cluster, and stops the cluster at the end. The cluster must have the plan's controllers,
+/// and the settings that its clients need, such as [`TransactionLoad::BROKER_CONFIG`]. The caller fills in the report's
+/// kills and traces.
 pub async fn carry_out(cluster: &mut impl Processes, plan: &Plan, progress: impl Fn(&str)) -> ClusterReport {
-    drive(cluster, plan, &QuorumPlan::single(), &[], progress).await.cluster
-}
-
-/// Like [`carry_out`], with transactional clients beside the others. The brokers need
-/// [`TransactionLoad::BROKER_CONFIG`].
-pub async fn carry_out_with_transactions(
-    cluster: &mut impl Processes,
-    plan: &Plan,
-    progress: impl Fn(&str),
-) -> (ClusterReport, TransactionJudgement) {
-    let report = carry_out_with_quorum(cluster, plan, &QuorumPlan::single(), progress).await;
-    (report.cluster, report.transactions)
-}
-
-/// Like [`carry_out_with_transactions`], on a cluster that has the controllers of `quorum`.
-pub async fn carry_out_with_quorum(
-    cluster: &mut impl Processes,
-    plan: &Plan,
-    quorum: &QuorumPlan,
-    progress: impl Fn(&str),
-) -> QuorumReport {
-    drive(cluster, plan, quorum, &plan.transactional_clients(), progress).await
-}
-
-async fn drive(
-    cluster: &mut impl Processes,
-    plan: &Plan,
-    quorum: &QuorumPlan,
-    transactional: &[TransactionalPlan],
-    progress: impl Fn(&str),
-) -> QuorumReport {
-    let mut whole = QuorumReport::default();
+    let mut report = ClusterReport::default();
     let history = SharedHistory::default();
-    let run =
-        Run { plan, quorum, cluster: &mut *cluster, history: history.clone(), report: &mut whole, transactions: None };
-    let outcome = run.load_and_kill(transactional, &progress).await;
-    let report = &mut whole.cluster;
-    match outcome {
-        Ok(judgement) => (report.complete, whole.transactions) = (true, judgement),
+    let run = Run { plan, cluster: &mut *cluster, history: history.clone(), report: &mut report, transactions: None };
+    match run.load_and_kill(&progress).await {
+        Ok(judgement) => {
+            report.complete = true;
+            report.transactions = judgement;
+        }
         Err(stopped) => report.findings.push(stopped.0),
     }
     progress("stopping the cluster");
@@ -208,7 +118,7 @@ async fn drive(
         // The cluster was unavailable only for moments, so the producer's retries must have succeeded.
         report.findings.push(format!("{unknown} records with acks=all were not acknowledged"));
     }
-    whole
+    report
 }
 
 /// The finding that ended a run early.
@@ -222,19 +132,14 @@ impl From<ClusterError> for Stopped {
 
 struct Run<'a, C> {
     plan: &'a Plan,
-    quorum: &'a QuorumPlan,
     cluster: &'a mut C,
     history: SharedHistory,
-    report: &'a mut QuorumReport,
+    report: &'a mut ClusterReport,
     transactions: Option<TransactionLoad>,
 }
 
 impl<C: Processes> Run<'_, C> {
-    async fn load_and_kill(
-        mut self,
-        transactional: &[TransactionalPlan],
-        progress: &impl Fn(&str),
-    ) -> Result<TransactionJudgement, Stopped> {
+    async fn load_and_kill(mut self, progress: &impl Fn(&str)) -> Result<TransactionJudgement, Stopped> {
         let config = ClientConfig { patience: self.plan.patience, ..ClientConfig::default() };
         let stuck = |what: &str, error: ClientError| Stopped(format!("{what}: {error}"));
         let bootstrap = self.cluster.bootstrap();
@@ -244,26 +149,26 @@ impl<C: Processes> Run<'_, C> {
         let configs = [("min.insync.replicas", MIN_ISR)];
         let created = client.create_topic(TOPIC, self.plan.partitions, replication, &configs).await;
         created.map_err(|e| stuck("the topic is not created", e))?;
-        if !transactional.is_empty() {
-            let prepared = TransactionLoad::prepare(&client).await;
+        if self.plan.transactions {
+            let prepared = TransactionLoad::prepare(&client, Journal::default()).await;
             let load = self.transactions.insert(prepared.map_err(|e| stuck("cannot prepare transactions", e))?);
-            transactional.iter().for_each(|plan| load.start(plan, 0, task::spawn));
+            self.plan.transactional_clients().iter().for_each(|plan| load.start(plan, 0, task::spawn));
         }
         let queue = self.start_queue(&client).await.map_err(|e| stuck("cannot prepare a share group", e))?;
         let load = Load::start(
             &client.with_retry_timeout(2 * self.plan.patience),
             LoadConfig { value_bytes: self.plan.value_bytes, ..LoadConfig::default() },
-            &[self.plan.clients(), self.quorum.members()].concat(),
+            &self.plan.clients(),
             &self.history,
             &mut Rng::new(0),
         );
         let probes = Probes::new(self.plan, &self.history);
-        for kill in 1..=self.quorum.kills {
+        for kill in 1..=self.plan.controller_kills {
             // Most kills hit clients that are still recovering from the previous one.
             if kill % 4 == 1 {
                 self.progress().await?;
             }
-            progress(&format!("killing the active controller, {kill} of {}", self.quorum.kills));
+            progress(&format!("killing the active controller, {kill} of {}", self.plan.controller_kills));
             self.kill_controller(&client).await?;
         }
         for kill in 1..=self.plan.kills {
@@ -278,21 +183,21 @@ impl<C: Processes> Run<'_, C> {
             self.starve(&client, &probes).await?;
         }
         self.progress().await?;
-        self.report.cluster.findings.extend(probes.sequences(&client).await.err());
-        self.report.cluster.findings.extend(probes.followers(&client).await.err());
-        if self.quorum.kills > 0 {
+        self.report.findings.extend(probes.sequences(&client).await.err());
+        self.report.findings.extend(probes.followers(&client).await.err());
+        if self.plan.controller_kills > 0 {
             self.check_quorum(&client).await?;
         }
         progress("reading everything back");
-        self.report.cluster.findings.extend(load.finish().await);
+        self.report.findings.extend(load.finish().await);
         let (findings, judgement) = match self.transactions {
-            Some(load) => load.finish().await,
+            Some(load) => load.finish(std::future::pending()).await,
             None => Default::default(),
         };
-        self.report.cluster.findings.extend(findings);
+        self.report.findings.extend(findings);
         if let Some(queue) = queue {
             let (findings, judgement) = queue.finish().await;
-            self.report.cluster.findings.extend(findings);
+            self.report.findings.extend(findings);
             self.report.shares = judgement;
         }
         self.cluster.check_alive()?;
@@ -301,7 +206,7 @@ impl<C: Processes> Run<'_, C> {
 
     /// Starts a writer and two members of a share group, if the plan has one.
     async fn start_queue(&self, client: &Client) -> Result<Option<QueueLoad>, ClientError> {
-        if !self.quorum.shares {
+        if !self.plan.shares {
             return Ok(None);
         }
         let mut load = QueueLoad::prepare(client, Journal::default()).await?;
@@ -344,7 +249,7 @@ impl<C: Processes> Run<'_, C> {
             topic.partitions.get(&0).is_some_and(|p| p.leader_epoch > epoch && p.leader.is_some_and(|l| l != victim))
         });
         moved.await.map_err(|e| Stopped(format!("no new leader after node {victim} was killed: {e}")))?;
-        self.report.cluster.failovers.push(killed.elapsed());
+        self.report.failovers.push(killed.elapsed());
         self.progress().await?;
         self.cluster.restart(victim).await?;
         self.in_sync(client).await?;
@@ -419,39 +324,6 @@ impl<C: Processes> Run<'_, C> {
             time::sleep(Duration::from_millis(5)).await;
         }
         Ok(())
-    }
-}
-
-impl Plan {
-    /// The clients that write and read throughout.
-    fn clients(&self) -> Vec<ClientPlan> {
-        let pace = self.pace_ms();
-        let producer = |acks, idempotent, batch, every_ms| ClientPlan::Producer {
-            topic: TOPIC.into(),
-            acks,
-            idempotent,
-            batch,
-            every_ms,
-        };
-        let reader = |partition| ClientPlan::Reader { topic: TOPIC.into(), partition, rack: None };
-        let producers = [producer(-1, true, self.batch, pace), producer(1, false, 2, 3 * pace)];
-        producers.into_iter().chain((0..self.partitions).map(reader)).collect()
-    }
-
-    /// A processor for each protocol, and a reader for each partition. Kafka guarantees exactly-once processing to both
-    /// processors.
-    fn transactional_clients(&self) -> Vec<TransactionalPlan> {
-        let every_ms = self.pace_ms().max(10);
-        let newer = ProcessorPlan::new("billing", TransactionProtocol::Kip890, every_ms);
-        let older =
-            ProcessorPlan { restarts: true, ..ProcessorPlan::new("shipping", TransactionProtocol::Older, every_ms) };
-        let readers =
-            (0..TransactionLoad::PARTITIONS).map(|partition| TransactionalPlan::Reader { partition, rack: None });
-        [newer, older].map(TransactionalPlan::Processor).into_iter().chain(readers).collect()
-    }
-
-    fn pace_ms(&self) -> u64 {
-        u64::try_from(self.pace.as_millis()).unwrap_or(u64::MAX)
     }
 }
 

@@ -276,7 +276,7 @@ impl Clients {
             let transactions = options.within(limit, async {
                 match self.transactions {
                     Some(load) if is_healthy => {
-                        Ok(load.finish_unless(async { drop(watches.transactions.until_hang(|_| true).await) }).await)
+                        Ok(load.finish(async { drop(watches.transactions.until_hang(|_| true).await) }).await)
                     }
                     _ => Err(unhealthy()),
                 }

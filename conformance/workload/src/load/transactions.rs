@@ -124,12 +124,7 @@ impl TransactionLoad {
     ];
 
     /// Creates the topics, including those of the coordinators. Three brokers must be running.
-    pub async fn prepare(client: &Client) -> Result<TransactionLoad, ClientError> {
-        TransactionLoad::prepare_with(client, Journal::default()).await
-    }
-
-    /// Like [`TransactionLoad::prepare`], for clients that note their operations.
-    pub async fn prepare_with(client: &Client, journal: Journal) -> Result<TransactionLoad, ClientError> {
+    pub async fn prepare(client: &Client, journal: Journal) -> Result<TransactionLoad, ClientError> {
         let client = client.sibling();
         // With short segments, transactions span several, and brokers recover from producer snapshots.
         let configs = [("min.insync.replicas", "2"), ("segment.ms", "2000")];
@@ -171,12 +166,8 @@ impl TransactionLoad {
 
     /// Ends the load, once the cluster is healthy. Open transactions must end, each transactional id must commit once
     /// more, and the output is read back. Returns everything that failed, and the judgement.
-    pub async fn finish(self) -> (Vec<String>, TransactionJudgement) {
-        self.finish_unless(std::future::pending()).await
-    }
-
-    /// Like [`TransactionLoad::finish`]. If `stuck` completes first, judges only what the clients have seen until then.
-    pub async fn finish_unless(mut self, stuck: impl Future<Output = ()>) -> (Vec<String>, TransactionJudgement) {
+    /// If `stuck` completes first, this judges only what the clients have seen until then.
+    pub async fn finish(mut self, stuck: impl Future<Output = ()>) -> (Vec<String>, TransactionJudgement) {
         let mut findings = Vec::new();
         let ending = async {
             self.stop(&mut findings).await;
