@@ -21,6 +21,8 @@ use super::{Client, ClientError, EARLIEST, LATEST, Position};
 pub struct Fetched {
     /// Records from the consumer's position on.
     pub records: Vec<Record>,
+    /// All batches of the response, including markers and those of aborted transactions.
+    pub batches: Vec<Batch>,
     /// The broker's high watermark in the same response.
     pub high_watermark: i64,
     /// Whether a follower responded.
@@ -106,12 +108,7 @@ impl Consumer {
 
     /// Fetches once, and retries retriable errors until the client's retry timeout expires. OFFSET_OUT_OF_RANGE from a
     /// leader is returned as an error: the consumer does not reset its position.
-    pub async fn poll(&mut self) -> Result<Fetched, ClientError> {
-        self.poll_batches().await.map(|(fetched, _)| fetched)
-    }
-
-    /// Like [`Consumer::poll`], and also returns all batches of the response, including markers.
-    pub fn poll_batches(&mut self) -> Boxed<'_, Result<(Fetched, Vec<Batch>), ClientError>> {
+    pub fn poll(&mut self) -> Boxed<'_, Result<Fetched, ClientError>> {
         Box::pin(async move {
             let tries = self.client.tries();
             loop {
@@ -140,7 +137,7 @@ impl Consumer {
                     let consumed = consumed.map_err(|error| self.unreadable(&bytes, error))?;
                     let records = consumed.into_iter().map(|consumed| consumed.record).collect();
                     let from_follower = follower.is_some();
-                    return Ok((Fetched { records, high_watermark: data.high_watermark, from_follower }, batches));
+                    return Ok(Fetched { records, batches, high_watermark: data.high_watermark, from_follower });
                 }
             }
         })

@@ -151,17 +151,9 @@ impl Member {
         outcome
     }
 
-    /// Commits the next offsets to read, without retries. Returns the broker that responded, and the error of each
-    /// partition, if any.
+    /// Commits the next offsets to read, without retries. `epoch` is the generation or member epoch in which the request
+    /// was made: usually [`Member::epoch`]. Returns the broker that responded, and the error of each partition, if any.
     pub async fn commit(
-        &mut self,
-        offsets: &BTreeMap<i32, i64>,
-    ) -> Result<(NodeId, BTreeMap<i32, Option<ResponseError>>), ClientError> {
-        self.commit_in(self.epoch, offsets).await
-    }
-
-    /// Like [`Member::commit`], for a request that was made in this generation or member epoch.
-    pub async fn commit_in(
         &mut self,
         epoch: i32,
         offsets: &BTreeMap<i32, i64>,
@@ -198,15 +190,10 @@ impl Member {
         Ok((node, errors))
     }
 
-    /// Leaves the group, without retries. In the classic protocol static members do not leave: their place is kept
-    /// until the session ends (KIP-345).
-    pub async fn leave(mut self) -> Result<(), ClientError> {
-        self.leave_once().await
-    }
-
-    /// Like [`Member::leave`], but retries until `timeout` expires. If the request never succeeds, the group may have
-    /// to wait for the member's session to expire.
-    pub async fn leave_within(mut self, timeout: Duration) -> Result<(), ClientError> {
+    /// Leaves the group, and retries until `timeout` expires. If the request never succeeds, the group may have to wait
+    /// for the member's session to expire. In the classic protocol static members do not leave: their place is kept until
+    /// the session ends (KIP-345).
+    pub async fn leave(mut self, timeout: Duration) -> Result<(), ClientError> {
         let tries = self.client.with_retry_timeout(timeout).tries();
         loop {
             if let Some(outcome) = tries.last(self.leave_once().await).await {

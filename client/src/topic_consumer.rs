@@ -197,7 +197,7 @@ impl TopicConsumer {
         self.commit().await;
         if let Some(member) = self.member.take().filter(|_| self.subscribed.is_some()) {
             // If this fails, the member's session expires.
-            let _ = member.leave().await;
+            let _ = member.leave(Duration::ZERO).await;
         }
     }
 

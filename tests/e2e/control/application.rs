@@ -86,7 +86,7 @@ impl Application {
                 let joined = member.beat().await.is_ok();
                 let offset = position.borrow().filter(|_| joined);
                 if let Some(offset) = offset {
-                    let _ = member.commit(&BTreeMap::from([(0, offset)])).await;
+                    let _ = member.commit(member.epoch(), &BTreeMap::from([(0, offset)])).await;
                 }
                 tokio::time::sleep_until(member.due()).await;
             }

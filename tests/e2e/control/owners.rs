@@ -54,7 +54,8 @@ fn a_commit_for_the_partition_of_another_member_is_the_fault_of_the_application(
         let (app, other) = (Application::new(&kafka, "former"), Application::new(&kafka, "owner"));
         let (mut former, mut owner) = (member(&app, "g", protocol), member(&other, "g", protocol));
         let commit = |member: &mut Member, partition, offset| {
-            let (_, errors) = app.runtime.block_on(member.commit(&BTreeMap::from([(partition, offset)]))).unwrap();
+            let (_, errors) =
+                app.runtime.block_on(member.commit(member.epoch(), &BTreeMap::from([(partition, offset)]))).unwrap();
             assert_eq!(errors[&partition], None);
         };
         app.runtime.block_on(async {

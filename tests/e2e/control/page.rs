@@ -47,7 +47,7 @@ fn used_broker() -> Controlled {
         let deadline = Instant::now() + TIMEOUT;
         let offsets = BTreeMap::from([(0, 1)]);
         while member.beat().await.is_err()
-            || !member.commit(&offsets).await.is_ok_and(|(_, errors)| errors[&0].is_none())
+            || !member.commit(member.epoch(), &offsets).await.is_ok_and(|(_, errors)| errors[&0].is_none())
         {
             assert!(Instant::now() < deadline, "the member could not commit");
             tokio::time::sleep(Duration::from_millis(20)).await;

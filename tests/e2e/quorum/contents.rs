@@ -69,7 +69,7 @@ impl Contents {
         };
         let mut member = Member::new(client, config);
         until("the member joins", async || Ok(matches!(member.beat().await?, Change::Assigned(_)))).await;
-        until("it commits", async || Ok(member.commit(&[(0, 1)].into()).await?.1[&0].is_none())).await;
+        until("it commits", async || Ok(member.commit(member.epoch(), &[(0, 1)].into()).await?.1[&0].is_none())).await;
         Clients { member, producer }
     }
 

@@ -104,7 +104,7 @@ impl DifferentialTest<'_> {
         self.transactional[nth].end(commit).await?;
         // Only the broker knows the marker's timestamp and coordinator epoch, so the reference log copies them.
         let mut consumer = Consumer::new(&self.client, TOPIC, 0, end, 10 * PROMPT);
-        let (_, batches) = promptly("a marker", consumer.poll_batches()).await?;
+        let batches = promptly("a marker", consumer.poll()).await?.batches;
         let markers: Vec<_> = batches
             .iter()
             .map(|batch| (batch.header.producer_id, batch::marker(batch).map(|marker| marker.commit)))

@@ -224,9 +224,9 @@ pub(super) async fn sharing(probe: Probe, protocol: Protocol) -> Checked {
     require!(told.get(&moved) == Some(&7), "wrong-offset" => "the owner committed offset 7, but the response is {told:?}");
     probe.note(second.0, "leaves");
     group.owned().remove(second.0);
-    second.1.leave_within(timeout).await?;
+    second.1.leave(timeout).await?;
     group.settle(&mut first, None, timeout).await?;
-    Ok(first.1.leave_within(timeout).await?)
+    Ok(first.1.leave(timeout).await?)
 }
 
 pub(super) async fn static_member(probe: Probe) -> Checked {
@@ -267,5 +267,5 @@ pub(super) async fn session(probe: Probe) -> Checked {
     probe.note(silent.0, &format!("falls silent, with a session of {} s", session.as_secs()));
     group.owned().remove(silent.0);
     group.settle(&mut stays, None, session + timeout).await?;
-    Ok(stays.1.leave_within(timeout).await?)
+    Ok(stays.1.leave(timeout).await?)
 }

@@ -154,7 +154,7 @@ pub(super) async fn late_end(probe: Probe) -> Checked {
     if probe.read_committed(&topic, 0).await?.is_empty() {
         return Ok(aborted?);
     }
-    let batches = probe.consumer(&topic, 0, 0).poll_batches().await?.1;
+    let batches = probe.consumer(&topic, 0, 0).poll().await?.batches;
     let is_committed = batches.iter().any(|batch| batch::marker(batch).is_some_and(|marker| marker.commit));
     require!(is_committed, "G1a" => "a consumer got a record of an aborted transaction");
     let remedy = match probe.target.transactions {

@@ -292,7 +292,7 @@ impl Reads {
         for (_, reading) in self.reading.iter_mut().filter(|(partition, _)| due.contains_key(partition)) {
             reading.committed = None;
         }
-        let Ok((node, errors)) = self.member.commit_in(epoch, &due).await else { return };
+        let Ok((node, errors)) = self.member.commit(epoch, &due).await else { return };
         let mut history = lock(&self.context.history);
         for (partition, error) in errors {
             let Some(index) = begun.get(&partition) else { continue };
@@ -317,7 +317,7 @@ impl Reads {
         if self.plan.says_goodbye {
             self.commit(|_| true).await;
             // If the request is lost, the group waits until the session times out.
-            self.note("leaves").end(&self.member.leave_within(self.context.config.leaves_within).await);
+            self.note("leaves").end(&self.member.leave(self.context.config.leaves_within).await);
         }
         Vec::new()
     }

@@ -87,7 +87,7 @@ pub(super) async fn read_back(client: &Client, shared: &Shared, partition: i32) 
     let (mut consumer, end) = (from_start(), client.list_offset(output, partition, LATEST).await?);
     let mut entries = Vec::new();
     while is_below(&consumer, end)? {
-        for batch in consumer.poll_batches().await?.1 {
+        for batch in consumer.poll().await?.batches {
             let marker = batch::marker(&batch).map(|marker| Entry::Marker { commits: marker.commit });
             for record in batch::records(&batch)? {
                 let entry = marker.clone().unwrap_or(Entry::Record(record.value.unwrap_or_default()));
