@@ -218,7 +218,7 @@ mod tests {
         let partitions = vec![place(2, vec![batch, second.into(), cut]), place(4, vec![])];
         let topics = vec![Topic { name: TOPIC.into(), id: 0, partitions }];
         let reply = FetchReply { topics, ..FetchReply::default() };
-        let frame = encode_fetch(FETCH, 1, None, &reply).unwrap().concat();
+        let frame = encode_fetch(FETCH, 1, None, &reply, &[]).unwrap().concat();
         let mut found = Vec::new();
         fetched(&frame[4..], |f| {
             found.push((f.partition, f.next, f.records));

@@ -44,7 +44,7 @@ use crate::replica::Replicas;
 use crate::replication::Replication;
 use crate::runtime::Runtime;
 
-pub use loggers::{install_loggers, install_root_logger};
+pub use loggers::install_loggers;
 
 /// Shared state of the handlers.
 pub(crate) struct Api {

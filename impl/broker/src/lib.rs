@@ -114,7 +114,7 @@ mod testing;
 mod warnings;
 
 pub use access::{Need, Watcher};
-pub use api::{install_loggers, install_root_logger};
+pub use api::install_loggers;
 pub use bellwether_core::Rules;
 pub use bellwether_java::properties;
 pub use cluster::Cluster;

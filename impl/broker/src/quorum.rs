@@ -60,7 +60,7 @@ struct State {
     machine: Quorum,
     folder: Folder,
     /// Notified together with `changes`.
-    notifiers: Notifiers<()>,
+    notifiers: Notifiers,
     /// When the timer task wakes up.
     wakes: Millis,
 }
@@ -233,7 +233,7 @@ impl QuorumNode {
 
     /// Registers a notifier for the next change.
     pub(crate) fn notify_next(&self, notifier: &Arc<Notifier>) {
-        self.with(|state| state.notifiers.add((), notifier));
+        self.with(|state| state.notifiers.add(notifier));
     }
 
     /// The response to a fetch, and the committed part of the log.

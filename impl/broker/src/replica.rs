@@ -121,9 +121,9 @@ struct Inner {
     /// Follower fetches that wait for the log to grow.
     followers: WaitingFetches,
     /// Consumer fetches that wait for the high watermark to advance.
-    consumers: Notifiers<NodeId>,
+    consumers: Notifiers,
     /// DeleteRecords requests that wait for the low watermark to advance.
-    deletions: Notifiers<NodeId>,
+    deletions: Notifiers,
     waiting: BTreeMap<Token, (Arc<ProduceCall>, usize)>,
     fx: Effects,
 }

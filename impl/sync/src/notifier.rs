@@ -73,30 +73,24 @@ impl Future for Notified<'_> {
     }
 }
 
-/// The notifiers of all tasks that wait for the same thing, such as more data in a partition. Each has a name.
+/// The notifiers of all tasks that wait for the same thing, such as more data in a partition.
 ///
 /// This list must be guarded by the same lock as the state that the tasks wait on. A task that finds nothing to do then
 /// adds its notifier in the same critical section, so it cannot miss a change.
-#[derive(Debug)]
-pub struct Notifiers<Name>(Vec<(Name, Arc<Notifier>)>);
+#[derive(Debug, Default)]
+pub struct Notifiers(Vec<Arc<Notifier>>);
 
-impl<Name> Default for Notifiers<Name> {
-    fn default() -> Self {
-        Notifiers(Vec::new())
-    }
-}
-
-impl<Name: Copy + PartialEq> Notifiers<Name> {
+impl Notifiers {
     /// Adds a notifier, unless it is already there.
-    pub fn add(&mut self, name: Name, notifier: &Arc<Notifier>) {
-        if !self.0.iter().any(|(_, b)| Arc::ptr_eq(b, notifier)) {
-            self.0.push((name, notifier.clone()));
+    pub fn add(&mut self, notifier: &Arc<Notifier>) {
+        if !self.0.iter().any(|known| Arc::ptr_eq(known, notifier)) {
+            self.0.push(notifier.clone());
         }
     }
 
     /// Removes a notifier, if it is there.
     pub fn remove(&mut self, notifier: &Arc<Notifier>) {
-        self.0.retain(|(_, b)| !Arc::ptr_eq(b, notifier));
+        self.0.retain(|known| !Arc::ptr_eq(known, notifier));
     }
 
     /// Notifies and removes all notifiers. Tasks that keep waiting must register again.
@@ -106,14 +100,7 @@ impl<Name: Copy + PartialEq> Notifiers<Name> {
             // Seeded bug: the last task is not notified.
             self.0.pop();
         }
-        for (_, notifier) in self.0.drain(..) {
-            notifier.notify();
-        }
-    }
-
-    /// Notifies and removes the notifiers with this name.
-    pub fn notify_for(&mut self, name: Name) {
-        for (_, notifier) in self.0.extract_if(.., |(of, _)| *of == name) {
+        for notifier in self.0.drain(..) {
             notifier.notify();
         }
     }

@@ -43,11 +43,11 @@ fn a_notification_is_never_lost() {
 #[derive(Default)]
 struct Place {
     end: u32,
-    notifiers: Notifiers<u32>,
+    notifiers: Notifiers,
 }
 
 /// A fetch that waits until the log ends above `from`.
-fn fetch(place: &Mutex<Place>, from: u32, name: u32) {
+fn fetch(place: &Mutex<Place>, from: u32) {
     let notifier = Arc::new(Notifier::new());
     loop {
         {
@@ -55,7 +55,7 @@ fn fetch(place: &Mutex<Place>, from: u32, name: u32) {
             if place.end > from {
                 return;
             }
-            place.notifiers.add(name, &notifier);
+            place.notifiers.add(&notifier);
         }
         block_on(notifier.notified());
     }
@@ -66,9 +66,9 @@ fn an_append_wakes_all_waiting_fetches() {
     explore("an_append_wakes_all_waiting_fetches", "deadlock", || {
         let place = Arc::new(Mutex::new(Place::default()));
         let waiters: Vec<_> = (0..2)
-            .map(|name| {
+            .map(|_| {
                 let place = place.clone();
-                thread::spawn(move || fetch(&place, 0, name))
+                thread::spawn(move || fetch(&place, 0))
             })
             .collect();
         {

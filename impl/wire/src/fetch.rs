@@ -95,20 +95,13 @@ pub struct NodeEndpoint {
 
 /// Encodes a fetch response as pieces to write one after another; the first begins with the length prefix. Fails if the
 /// version is not served, or a name or the frame is too long.
+///
+/// The caller may send some of the records itself. Then `gaps` has, for each partition with records, the number of further
+/// bytes that the caller sends after them. Each gap that is not 0 appears as an empty piece.
 pub fn encode_fetch(
     version: i16,
     correlation_id: i32,
     lamport: Option<u64>,
-    reply: &FetchReply,
-) -> Result<Vec<Bytes>, WireError> {
-    encode_fetch_with_gaps(version, (correlation_id, lamport), reply, &[])
-}
-
-/// Like [`encode_fetch`], but the caller sends some of the records itself. For each partition with records, `gaps` has
-/// the number of further bytes that the caller sends after them. Each gap that is not 0 appears as an empty piece.
-pub fn encode_fetch_with_gaps(
-    version: i16,
-    (correlation_id, lamport): (i32, Option<u64>),
     reply: &FetchReply,
     gaps: &[usize],
 ) -> Result<Vec<Bytes>, WireError> {

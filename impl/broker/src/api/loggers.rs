@@ -88,12 +88,7 @@ struct Loggers {
 /// Belongs to the process, not to a node; `None` until installed.
 static LOG: Mutex<Option<Loggers>> = Mutex::new(None);
 
-/// Lets requests change the level of this process's log, which starts at `level`.
-pub fn install_root_logger(level: tracing::Level, change: impl Fn(tracing::Level) + Send + 'static) {
-    install_loggers(level, String::new(), Box::new(move |level, _| change(level)));
-}
-
-/// Like [`install_root_logger`], for a log that has a filter, and so can follow the other loggers too.
+/// Lets requests change the levels of this process's log, which starts at `level` and with `filter`.
 pub fn install_loggers(level: tracing::Level, filter: String, change: Change) {
     *LOG.lock() = Some(Loggers { root: (level.as_str(), level), base: filter, set: BTreeMap::new(), change });
 }

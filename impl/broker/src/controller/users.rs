@@ -62,18 +62,6 @@ impl ControllerNode {
         decisions: &mut Decisions<'_>,
         request: &AlterUserScramCredentialsRequest,
     ) -> AlterUserScramCredentialsResponse {
-        let deletion = |deletion: &ScramCredentialDeletion| ScramChange {
-            user: deletion.name.to_string(),
-            mechanism: deletion.mechanism,
-            iterations: None,
-            has_password: false,
-        };
-        let upsertion = |upsertion: &ScramCredentialUpsertion| ScramChange {
-            user: upsertion.name.to_string(),
-            mechanism: upsertion.mechanism,
-            iterations: Some(upsertion.iterations),
-            has_password: !upsertion.salted_password.is_empty(),
-        };
         let keys = |one: &ScramCredentialUpsertion| {
             let credential =
                 Credential::of_salted(Hash::of(one.mechanism)?, &one.salted_password, one.salt.to_vec(), 0);
@@ -81,12 +69,26 @@ impl ControllerNode {
                 [credential.stored_key, credential.server_key].map(|key| key.expose().to_vec());
             Some(ScramKeys { iterations: one.iterations, salt: credential.salt, stored_key, server_key })
         };
-        let deletions = request.deletions.iter().map(|one| (deletion(one), None));
-        let upsertions = request.upsertions.iter().map(|one| (upsertion(one), keys(one)));
+        let deletion = |deletion: &ScramCredentialDeletion| ScramChange {
+            user: deletion.name.to_string(),
+            mechanism: deletion.mechanism,
+            iterations: None,
+            has_password: false,
+            keys: None,
+        };
+        let upsertion = |upsertion: &ScramCredentialUpsertion| ScramChange {
+            user: upsertion.name.to_string(),
+            mechanism: upsertion.mechanism,
+            iterations: Some(upsertion.iterations),
+            has_password: !upsertion.salted_password.is_empty(),
+            keys: keys(upsertion),
+        };
+        let deletions = request.deletions.iter().map(deletion);
+        let upsertions = request.upsertions.iter().map(upsertion);
         let changes: Vec<_> = deletions.chain(upsertions).collect();
-        let outcomes = match decisions.decide(|c, _| c.alter_credentials(&changes)) {
+        let outcomes = match decisions.decide(|c, _| c.alter_scram(&changes)) {
             Ok(outcomes) => outcomes.into_iter().map(|(user, outcome)| (user, outcome.map_err(refused))).into_map(),
-            Err(error) => changes.into_iter().map(|(c, _)| (c.user, Err((error, None)))).into_map(),
+            Err(error) => changes.into_iter().map(|c| (c.user, Err((error, None)))).into_map(),
         };
         let result = |(user, outcome): (String, Result<(), Refused>)| {
             let (error, message) = error_fields(outcome);

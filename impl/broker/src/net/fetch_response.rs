@@ -4,9 +4,7 @@ use bellwether_core::SessionTopic;
 use bellwether_env::fs::Region;
 use bellwether_sync::Charge;
 use bellwether_wire::messages::ShareFetchResponse;
-use bellwether_wire::{
-    FetchPartition, FetchReply, ResponseError, WireError, encode_fetch_with_gaps, encode_share_fetch,
-};
+use bellwether_wire::{FetchPartition, FetchReply, ResponseError, WireError, encode_fetch, encode_share_fetch};
 use bytes::Bytes;
 
 use super::server::Response;
@@ -47,10 +45,8 @@ impl FetchResponse {
     fn pieces(&mut self) -> Option<Vec<Bytes>> {
         let gaps: Vec<usize> = self.regions.iter().map(|region| region.as_ref().map_or(0, Region::left)).collect();
         self.reply.throttle_ms = self.context.mute();
-        holding(
-            encode_fetch_with_gaps(self.context.version, self.context.stamp(), &self.reply, &gaps),
-            self.held.take(),
-        )
+        let (correlation_id, lamport) = self.context.stamp();
+        holding(encode_fetch(self.context.version, correlation_id, lamport, &self.reply, &gaps), self.held.take())
     }
 
     pub(crate) fn into_response(mut self) -> Response {

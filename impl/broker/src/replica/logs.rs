@@ -95,7 +95,7 @@ impl Replica {
         }
         let low = inner.partition.low_watermark()?;
         if low < wanted {
-            inner.deletions.add(CONSUMER, notifier);
+            inner.deletions.add(notifier);
         }
         Ok(low)
     }

@@ -37,7 +37,7 @@ impl Replica {
         let inner = &mut *self.lock();
         self.check_coordinator(inner, epoch).ok()?;
         if let Some(notifier) = notifier {
-            inner.consumers.add(CONSUMER, notifier);
+            inner.consumers.add(notifier);
         }
         let partition = &inner.partition;
         Some((partition.log_start(), partition.log_end(), partition.high_watermark()))

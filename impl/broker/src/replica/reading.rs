@@ -70,13 +70,13 @@ impl Replica {
         let offset = fetch.offset;
         let bound = inner.read_bound(committed);
         if inner.serves_later(fetch) {
-            inner.consumers.add(CONSUMER, notifier);
+            inner.consumers.add(notifier);
             return Some(0);
         }
         if offset > inner.partition.read_bound() || inner.check_consumer(fetch) != Ok(ConsumerFetchResult::Records) {
             return None;
         }
-        inner.consumers.add(CONSUMER, notifier);
+        inner.consumers.add(notifier);
         if offset >= bound {
             return Some(0);
         }

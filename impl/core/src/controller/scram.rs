@@ -26,25 +26,18 @@ pub struct ScramChange {
     pub iterations: Option<i32>,
     /// Whether it comes with a salted password.
     pub has_password: bool,
+    /// The keys of the new credential. Nobody can log in with a credential that has none.
+    pub keys: Option<ScramKeys>,
 }
 
 impl Controller {
-    /// AlterUserScramCredentials: one outcome per user. A request can alter only one credential of each user. A
-    /// [`ScramChange`] has no keys, so nobody can log in with a credential that this method creates.
+    /// AlterUserScramCredentials: one outcome per user. A request can alter only one credential of each user.
     ///
     /// UNACCEPTABLE_CREDENTIAL, UNSUPPORTED_SASL_MECHANISM, DUPLICATE_RESOURCE; UNKNOWN_SERVER_ERROR for an empty
     /// password; RESOURCE_NOT_FOUND when deleting a credential that does not exist.
     pub fn alter_scram(&mut self, changes: &[ScramChange]) -> Decision<BTreeMap<String, Result<(), TopicError>>> {
-        self.alter_credentials(&changes.iter().map(|change| (change.clone(), None)).collect::<Vec<_>>())
-    }
-
-    /// [`Controller::alter_scram`] with the keys of the new credentials.
-    pub fn alter_credentials(
-        &mut self,
-        changes: &[(ScramChange, Option<ScramKeys>)],
-    ) -> Decision<BTreeMap<String, Result<(), TopicError>>> {
         let mut users: BTreeMap<String, Result<MetadataRecord, TopicError>> = BTreeMap::new();
-        for (change, keys) in changes {
+        for change in changes {
             let outcome = match users.get(&change.user) {
                 // If a user has several errors, the first is reported.
                 Some(Err(_)) => continue,
@@ -52,7 +45,7 @@ impl Controller {
                     let message = "A user credential cannot be altered twice in the same request";
                     refuse(ResponseError::DuplicateResource, message)
                 }
-                None => self.check_scram(change, keys.as_ref()),
+                None => self.check_scram(change),
             };
             users.insert(change.user.clone(), outcome);
         }
@@ -61,7 +54,7 @@ impl Controller {
         self.write_all(records, outcomes)
     }
 
-    fn check_scram(&self, change: &ScramChange, keys: Option<&ScramKeys>) -> Result<MetadataRecord, TopicError> {
+    fn check_scram(&self, change: &ScramChange) -> Result<MetadataRecord, TopicError> {
         if change.user.is_empty() {
             return refuse(ResponseError::UnacceptableCredential, "Username must not be empty");
         }
@@ -87,7 +80,7 @@ impl Controller {
             }
             _ => {}
         }
-        if let Some(keys) = keys.cloned() {
+        if let Some(keys) = change.keys.clone() {
             return Ok(MetadataRecord::Credential {
                 user: change.user.clone(),
                 mechanism: (*mechanism).to_owned(),

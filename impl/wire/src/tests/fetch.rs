@@ -105,7 +105,7 @@ proptest! {
     fn the_rope_matches_the_bytes_of_kafka_protocol(seed: u64, correlation: i32, clock in prop::option::of(any::<u64>())) {
         let reply = reply(&mut SampleRng::new(seed));
         for (key, version) in served().filter(|(key, _)| *key == ApiKey::Fetch) {
-            let rope = encode_fetch(version, correlation, clock, &reply).expect("encodes");
+            let rope = encode_fetch(version, correlation, clock, &reply, &[]).expect("encodes");
             let body = ResponseKind::from(theirs(&reply, version));
             let whole = encode_response(key, version, correlation, clock, &body).expect("encodes");
             prop_assert_eq!(Bytes::from(rope.concat()), whole, "version {}", version);
@@ -118,7 +118,8 @@ fn records_are_not_copied() {
     let records = Bytes::from(vec![7; 100]);
     let partition = FetchPartition { records: vec![records.slice(..40), records.slice(40..)], ..Default::default() };
     let topic = FetchTopic { partitions: vec![partition], ..Default::default() };
-    let rope = encode_fetch(12, 0, None, &FetchReply { topics: vec![topic], ..Default::default() }).expect("encodes");
+    let rope =
+        encode_fetch(12, 0, None, &FetchReply { topics: vec![topic], ..Default::default() }, &[]).expect("encodes");
     assert_eq!(rope.len(), 4);
     assert_eq!((rope[1].as_ptr(), rope[2].as_ptr()), (records.as_ptr(), records[40..].as_ptr()));
 }
@@ -126,6 +127,6 @@ fn records_are_not_copied() {
 #[test]
 fn a_version_that_is_not_served_is_not_encoded() {
     for version in [-1, 3, 19] {
-        assert!(matches!(encode_fetch(version, 0, None, &FetchReply::default()), Err(WireError::Encode { .. })));
+        assert!(matches!(encode_fetch(version, 0, None, &FetchReply::default(), &[]), Err(WireError::Encode { .. })));
     }
 }

@@ -66,8 +66,13 @@ fn act(hosted: &mut Hosted, (kind, n, flag, nodes): (u8, NodeId, bool, Vec<NodeI
         12 => hosted.decide(move |c, _| c.delete_topic(other)),
         13 => hosted.decide(move |c, _| c.allocate_producer_ids(n, epoch)),
         14 => {
-            let change =
-                [ScramChange { user: "u".into(), mechanism: 2, iterations: flag.then_some(5000), has_password: true }];
+            let change = [ScramChange {
+                user: "u".into(),
+                mechanism: 2,
+                iterations: flag.then_some(5000),
+                has_password: true,
+                keys: None,
+            }];
             hosted.decide(move |c, _| c.alter_scram(&change))
         }
         15 => {

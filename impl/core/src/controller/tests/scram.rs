@@ -4,7 +4,7 @@ use super::*;
 use crate::ConfigResource;
 
 fn change(user: &str, mechanism: i8, iterations: Option<i32>) -> ScramChange {
-    ScramChange { user: user.to_owned(), mechanism, iterations, has_password: true }
+    ScramChange { user: user.to_owned(), mechanism, iterations, has_password: true, keys: None }
 }
 
 /// The errors by user.
