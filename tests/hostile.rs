@@ -333,7 +333,7 @@ async fn random_hostile_input_does_no_harm_on_a_listener_with_tls_and_sasl() {
 
 async fn withstands(broker: Broker, security: ClientSecurity) {
     let securities = vec![ClientSecurity::default(), security.without_login(), security.clone()];
-    let config = ClientConfig { patience: Duration::ZERO, security, ..patient_client() };
+    let config = ClientConfig { retry_timeout: Duration::ZERO, security, ..patient_client() };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["good", "big"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();
@@ -476,7 +476,7 @@ fn create_many_topics(address: &str) {
 async fn attacks_that_once_stopped_a_broker_do_no_harm() {
     // In memory, because there will be more topics than the process can have open files.
     let broker = Broker::launch("-n 1024", &[]);
-    let config = ClientConfig { patience: Duration::ZERO, ..patient_client() };
+    let config = ClientConfig { retry_timeout: Duration::ZERO, ..patient_client() };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["good", "bombs"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();

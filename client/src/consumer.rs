@@ -199,12 +199,12 @@ impl Client {
         let start = self.list_offset(topic, partition, EARLIEST).await?;
         let mut consumer = Consumer::new(self, topic, partition, start, Duration::from_millis(100));
         let mut all = Vec::new();
-        let deadline = time::now() + self.config().patience;
+        let deadline = time::now() + self.config().retry_timeout;
         while consumer.position() < end {
             let fetched = consumer.poll().await?;
             if fetched.records.is_empty() && time::now() >= deadline {
                 let what = format!("records of {topic}-{partition} from {} to {end}", consumer.position());
-                return Err(ClientError::Timeout { what, after: self.config().patience });
+                return Err(ClientError::Timeout { what, after: self.config().retry_timeout });
             }
             all.extend(fetched.records);
         }

@@ -231,7 +231,7 @@ pub struct ClientConfig {
     /// Timeout for connecting.
     pub connect_timeout: Duration,
     /// The retry timeout: how long an operation is retried before its error is returned.
-    pub patience: Duration,
+    pub retry_timeout: Duration,
     /// Pause between two attempts.
     pub backoff: Duration,
     /// TLS and SASL. A refused certificate or credential is a [`ClientError::Connection`] that is not retriable.
@@ -244,7 +244,7 @@ impl Default for ClientConfig {
             client_id: "bellwether-check".into(),
             request_timeout: Duration::from_secs(5),
             connect_timeout: Duration::from_secs(2),
-            patience: Duration::from_secs(30),
+            retry_timeout: Duration::from_secs(30),
             backoff: Duration::from_millis(20),
             security: ClientSecurity::default(),
         }
@@ -303,12 +303,12 @@ impl Client {
     /// A client of the same cluster with its own connections. Responses on a connection arrive in request order, so a
     /// request that waits (a produce with acks=all, a long poll) delays all later ones.
     pub fn sibling(&self) -> Client {
-        self.with_retry_timeout(self.0.config.patience)
+        self.with_retry_timeout(self.0.config.retry_timeout)
     }
 
     /// A [sibling](Client::sibling) with another retry timeout. With a timeout of zero, it tries everything once.
     pub fn with_retry_timeout(&self, timeout: Duration) -> Client {
-        let config = ClientConfig { patience: timeout, ..self.0.config.clone() };
+        let config = ClientConfig { retry_timeout: timeout, ..self.0.config.clone() };
         self.with(config, self.0.interference.clone(), self.0.monitor.as_ref())
     }
 
@@ -494,7 +494,7 @@ impl Client {
 
     /// Starts a series of attempts that ends when the retry timeout expires.
     fn tries(&self) -> Tries {
-        Tries { deadline: time::now() + self.0.config.patience, backoff: self.0.config.backoff }
+        Tries { deadline: time::now() + self.0.config.retry_timeout, backoff: self.0.config.backoff }
     }
 
     fn call<'a>(&'a self, address: &'a str, body: RequestKind) -> Boxed<'a, Result<ResponseKind, ClientError>> {

@@ -58,7 +58,7 @@ impl Client {
 
     /// Polls the quorum until it has a leader and `condition` holds, or the retry timeout expires.
     pub async fn wait_for_quorum(&self, condition: impl Fn(&Quorum) -> bool) -> Result<Quorum, ClientError> {
-        let (begun, after) = (time::now(), self.config().patience);
+        let (begun, after) = (time::now(), self.config().retry_timeout);
         loop {
             match self.describe_quorum().await {
                 Ok(quorum) if condition(&quorum) => return Ok(quorum),

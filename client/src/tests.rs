@@ -252,8 +252,8 @@ fn produce(state: &Shared, node: usize, request: &ProduceRequest) -> Result<Opti
 }
 
 fn patient() -> ClientConfig {
-    let (patience, backoff) = (Duration::from_secs(10), Duration::from_millis(1));
-    ClientConfig { patience, backoff, ..ClientConfig::default() }
+    let (retry_timeout, backoff) = (Duration::from_secs(10), Duration::from_millis(1));
+    ClientConfig { retry_timeout, backoff, ..ClientConfig::default() }
 }
 
 fn quick(config: ProducerConfig) -> ProducerConfig {
@@ -492,7 +492,7 @@ async fn an_unreachable_bootstrap_address_is_a_connection_error() {
     let unused = tokio::net::TcpSocket::new_v4().unwrap();
     unused.bind(([127, 0, 0, 1], 0).into()).unwrap();
     let address = unused.local_addr().unwrap().to_string();
-    let config = ClientConfig { patience: Duration::from_millis(50), ..patient() };
+    let config = ClientConfig { retry_timeout: Duration::from_millis(50), ..patient() };
     let error = Client::connect(std::slice::from_ref(&address), config).await.err().unwrap();
     assert!(matches!(&error, ClientError::Connection { address: a, .. } if *a == address), "{error}");
 }

@@ -20,7 +20,7 @@ impl Client {
     ) -> Result<Topic, ClientError> {
         self.request_topic(name, partitions, replication_factor, configs).await?;
         let count = usize::try_from(partitions).unwrap_or(0);
-        self.wait_for_topic(name, self.0.config.patience, |topic| {
+        self.wait_for_topic(name, self.0.config.retry_timeout, |topic| {
             topic.partitions.len() >= count && topic.partitions.values().all(|p| p.leader.is_some())
         })
         .await
@@ -78,10 +78,13 @@ impl Client {
 
     /// Polls the metadata until this many brokers are in it. A cluster that has just started may have none yet.
     pub async fn wait_for_brokers(&self, count: usize) -> Result<(), ClientError> {
-        let deadline = time::now() + self.0.config.patience;
+        let deadline = time::now() + self.0.config.retry_timeout;
         while self.refresh(&[]).await?.brokers.len() < count {
             if time::now() >= deadline {
-                return Err(ClientError::Timeout { what: format!("{count} brokers"), after: self.0.config.patience });
+                return Err(ClientError::Timeout {
+                    what: format!("{count} brokers"),
+                    after: self.0.config.retry_timeout,
+                });
             }
             time::sleep(Duration::from_millis(10)).await;
         }
@@ -90,7 +93,7 @@ impl Client {
 
     /// Polls each broker until it lists at least `count` brokers. Brokers learn of each other at different times.
     pub async fn wait_until_all_list(&self, count: usize) -> Result<(), ClientError> {
-        let deadline = time::now() + self.0.config.patience;
+        let deadline = time::now() + self.0.config.retry_timeout;
         self.wait_for_brokers(count).await?;
         let request = request::metadata_of(&[]);
         let is_whole =
@@ -99,7 +102,7 @@ impl Client {
             while !is_whole(self.call_broker(*node, request.clone()).await?) {
                 if time::now() >= deadline {
                     let what = format!("{count} brokers in the metadata of broker {node}");
-                    return Err(ClientError::Timeout { what, after: self.0.config.patience });
+                    return Err(ClientError::Timeout { what, after: self.0.config.retry_timeout });
                 }
                 time::sleep(Duration::from_millis(10)).await;
             }

@@ -26,7 +26,7 @@ pub(crate) fn read(bootstrap: &[String], command_config: Vec<Entry>, notes: &mut
     let defaults = ClientConfig {
         client_id: "bellwether-guarantees".to_owned(),
         request_timeout: Duration::from_secs(30),
-        patience: Duration::from_secs(2),
+        retry_timeout: Duration::from_secs(2),
         backoff: Duration::from_millis(200),
         ..ClientConfig::default()
     };

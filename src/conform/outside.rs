@@ -103,8 +103,8 @@ impl Run {
             .collect::<Result<_, _>>()
             .context("--only")?;
         options.duration = args.run.seconds.map_or(options.duration, Duration::from_secs);
-        options.client.patience = args.run.timeout.map_or(options.client.patience, Duration::from_secs);
-        options.client.request_timeout = options.client.request_timeout.min(options.client.patience);
+        options.client.retry_timeout = args.run.timeout.map_or(options.client.retry_timeout, Duration::from_secs);
+        options.client.request_timeout = options.client.request_timeout.min(options.client.retry_timeout);
         let expected = args.run.expected_failures.as_ref().map(|path| expected_failures(path, ids)).transpose()?;
         let bar = progress_bar(args.format == Format::Human);
         bar.enable_steady_tick(Duration::from_millis(200));

@@ -38,14 +38,14 @@ pub(super) fn start(root: &TempDir, variables: &str) -> Broker {
     Broker(support::ready(spawn(root, variables)))
 }
 
-/// Waits until the process has stopped with an error that contains `why`. Returns all that it has said.
+/// Waits until the process has stopped with an error that contains `why`. Returns all that it has printed.
 #[track_caller]
 pub(super) fn fails(mut process: Process, why: &str) -> String {
     let status = process.wait(PROCESS_TIMEOUT);
-    let said = process.stderr();
-    let has_error = said.lines().any(|line| line.starts_with("error: ") && line.contains(why));
-    assert!(status.is_ok_and(|status| status.code() == Some(2)) && has_error, "{why}: {said}");
-    said
+    let printed = process.stderr();
+    let has_error = printed.lines().any(|line| line.starts_with("error: ") && line.contains(why));
+    assert!(status.is_ok_and(|status| status.code() == Some(2)) && has_error, "{why}: {printed}");
+    printed
 }
 
 /// Creates a file of the container.

@@ -111,8 +111,8 @@ fn a_password_that_is_missing_is_not_replaced_by_a_public_one() {
         (&format!("{provider} KAFKA_CLIENT_PASSWORDS=${{env:UNSET}}"), "the variable UNSET is not set"),
         ("KAFKA_DELEGATION_TOKEN_SECRET_KEY=${env:hunter2}", "it names no provider"),
     ] {
-        let said = fails(spawn(&root, &format!("{WITH_SASL} {variables}")), why);
-        assert!(!said.contains("hunter2"), "{said}");
+        let printed = fails(spawn(&root, &format!("{WITH_SASL} {variables}")), why);
+        assert!(!printed.contains("hunter2"), "{printed}");
     }
 }
 

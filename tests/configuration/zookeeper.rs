@@ -145,8 +145,8 @@ fn asked_for_tls_or_logins_the_stand_in_runs_only_if_open_ports_are_accepted() {
         "SERVER_JVMFLAGS=-Dzookeeper.requireClientAuthScheme=sasl",
         "KAFKA_OPTS=-Djava.security.auth.login.config=/zookeeper.jaas",
     ] {
-        let said = fails(stand_in(variable), ACCEPT);
-        assert!(said.contains(variable.split('=').next().unwrap()), "{said}");
+        let printed = fails(stand_in(variable), ACCEPT);
+        assert!(printed.contains(variable.split('=').next().unwrap()), "{printed}");
         ready(stand_in(&format!("{variable} {ACCEPT}"))).terminate();
     }
     ready(stand_in("ZOO_ENABLE_AUTH=no KAFKA_OPTS=-Djava.security.auth.login.config=/broker.jaas")).terminate();

@@ -121,7 +121,7 @@ async fn a_controller_with_a_full_disk_continues_once_there_is_space() {
     command.arg("--data-dir").arg(dir.path()).arg("--test-timeouts");
     let broker = launch(&mut command);
     let timeout = Duration::from_secs(2);
-    let config = ClientConfig { patience: timeout, ..ClientConfig::default() };
+    let config = ClientConfig { retry_timeout: timeout, ..ClientConfig::default() };
     let client = Client::connect(&broker.addresses(), config).await.unwrap();
     client.create_topic("before", 1, 1, &[]).await.unwrap();
     limit_files(&broker, Some(0));

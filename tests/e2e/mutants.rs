@@ -15,7 +15,7 @@ fn verdict(arguments: &[&str]) -> (ClusterReport, Option<RejectedAt>) {
     let dir = tempfile::tempdir().unwrap();
     let mut spec = ClusterSpec::new(BELLWETHER, dir.path());
     spec.arguments = arguments.iter().map(ToString::to_string).collect();
-    let plan = Plan { starve: true, patience: Duration::from_secs(5), ..Plan::of_replication() };
+    let plan = Plan { starve: true, timeout: Duration::from_secs(5), ..Plan::of_replication() };
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();
     let report = runtime.block_on(run(spec, &plan, |_| {})).unwrap();
     let mut verdicts = validate_files(&report.traces).unwrap();

@@ -48,7 +48,7 @@ async fn settled(client: &Client, topic: &str, dead: &[NodeId]) -> BTreeMap<i32,
         None => p.replicas.iter().filter(|node| dead.contains(node)).count() >= 2,
     };
     let seen =
-        client.wait_for_topic(topic, client.config().patience, |topic| topic.partitions.values().all(is_settled));
+        client.wait_for_topic(topic, client.config().retry_timeout, |topic| topic.partitions.values().all(is_settled));
     seen.await.unwrap_or_else(|e| panic!("{e}: {:?}", client.metadata())).partitions
 }
 
@@ -134,7 +134,7 @@ async fn five_voters_work_with_two_dead_and_wait_with_three_dead() {
     // The brokers must respond with an error, not leave the client waiting.
     let third = kill_active(&mut cluster, &client).await;
     let once = ClientConfig {
-        patience: Duration::ZERO,
+        retry_timeout: Duration::ZERO,
         request_timeout: Duration::from_secs(30),
         connect_timeout: Duration::from_secs(30),
         ..Default::default()

@@ -28,7 +28,7 @@ fn program(platform: &str) -> PathBuf {
 }
 
 async fn connect(bootstrap: &[String]) -> Client {
-    let config = ClientConfig { request_timeout: TIMEOUT / 4, patience: TIMEOUT, ..ClientConfig::default() };
+    let config = ClientConfig { request_timeout: TIMEOUT / 4, retry_timeout: TIMEOUT, ..ClientConfig::default() };
     Client::connect(bootstrap, config).await.unwrap()
 }
 

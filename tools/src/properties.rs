@@ -108,7 +108,7 @@ impl Properties {
             client_id: self.get("client.id").unwrap_or(client_id).to_owned(),
             request_timeout: self.duration("request.timeout.ms", 30_000)?,
             connect_timeout: self.duration("socket.connection.setup.timeout.ms", 10_000)?,
-            patience: Duration::ZERO,
+            retry_timeout: Duration::ZERO,
             backoff: self.duration("retry.backoff.ms", 100)?.max(Duration::from_millis(1)),
             security: ClientSecurity::default(),
         })

@@ -18,7 +18,7 @@ pub enum Call {
     Close(usize),
     Sleep(Duration),
     /// A script's action on a node.
-    Act(String, i32),
+    Node(String, i32),
 }
 
 #[derive(Default)]

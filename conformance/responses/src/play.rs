@@ -51,7 +51,7 @@ pub struct Response {
     pub version: i16,
     /// The normalised body of the response. It is `closed` if the broker closed the connection, and `nothing` if no
     /// response was due.
-    pub said: Value,
+    pub body: Value,
 }
 
 struct Player<'a> {
@@ -70,7 +70,7 @@ pub fn play_on(script: &Script, cluster: &mut dyn TestCluster) -> anyhow::Result
     let played = player.play(script);
     let responses: Vec<_> = player.responses.into_iter().flatten().collect();
     played.with_context(|| {
-        let last = responses.iter().rev().take(5).map(|a| format!("\n  '{}' {}: {}", a.sentence, a.version, a.said));
+        let last = responses.iter().rev().take(5).map(|a| format!("\n  '{}' {}: {}", a.sentence, a.version, a.body));
         format!("cannot play {}; the last responses, newest first:{}", script.name, last.collect::<String>())
     })?;
     Ok(responses)
@@ -155,7 +155,7 @@ impl<'a> Player<'a> {
             }
             let Request { ask, version, place, .. } = received.request;
             self.responses[place] =
-                Some(Response { sentence: ask.sentence.clone(), version, said: received.normalised.clone() });
+                Some(Response { sentence: ask.sentence.clone(), version, body: received.normalised.clone() });
             last = Some(received);
         }
         Ok(last)

@@ -34,7 +34,7 @@ pub struct ClusterInfo {
     /// Whether CreateTopics can put all partitions of a topic on one broker.
     pub assigns_replicas: bool,
     /// The timeout for a response, or for the cluster to reach an expected state.
-    pub patience: Duration,
+    pub timeout: Duration,
     /// The TLS and SASL settings for the cluster's listener.
     pub security: ClientSecurity,
     /// Set to make all scripts end after their current request.

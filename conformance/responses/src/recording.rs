@@ -94,21 +94,21 @@ pub fn judge(script: &Script, responses: &[Response], kafka: &Recording, ours: &
             script.asks().find(|ask| ask.sentence == response.sentence).and_then(|ask| ask.deviation.as_deref());
         let recorded = kafka.get(response);
         if let (Some(deviation), Some(recorded)) = (deviation, recorded) {
-            *shown.entry(deviation).or_default() |= *recorded != response.said;
+            *shown.entry(deviation).or_default() |= *recorded != response.body;
         }
         let what = match (recorded, deviation) {
             (None, _) => "was not recorded".into(),
-            (Some(recorded), _) if *recorded == response.said => {
+            (Some(recorded), _) if *recorded == response.body => {
                 comparison.equal += 1;
                 continue;
             }
-            (Some(_), Some(_)) if ours.get(response) == Some(&response.said) => {
+            (Some(_), Some(_)) if ours.get(response) == Some(&response.body) => {
                 comparison.declared += 1;
                 continue;
             }
             (Some(recorded), _) => {
                 let expected = deviation.and_then(|_| ours.get(response)).unwrap_or(recorded);
-                format!("has a different response\n  {}", differences(expected, &response.said).join("\n  "))
+                format!("has a different response\n  {}", differences(expected, &response.body).join("\n  "))
             }
         };
         match wrong.iter_mut().find(|(sentence, known, _)| *sentence == response.sentence && *known == what) {
@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     fn response(sentence: &str, version: i16, body: &str) -> Response {
-        Response { sentence: sentence.into(), version, said: Value::parse(body).unwrap() }
+        Response { sentence: sentence.into(), version, body: Value::parse(body).unwrap() }
     }
 
     #[test]

@@ -321,13 +321,13 @@ mod tests {
     #[test]
     fn a_batch_round_trips_with_each_codec() {
         for codec in ["gzip", "snappy", "lz4", "zstd"] {
-            let said = format!(
+            let text = format!(
                 "{{offset: 0, leaderEpoch: -1, maxTime: 1007, codec: {codec}, records: [a, {{key: k, value: null, headers: {{h: x}}, time: 7}}]}}"
             );
-            let bytes = made(&said.replace("offset: 0, leaderEpoch: -1, maxTime: 1007, ", ""));
+            let bytes = made(&text.replace("offset: 0, leaderEpoch: -1, maxTime: 1007, ", ""));
             let header = batch::validate(&bytes).unwrap();
             assert_eq!((header.size(), header.last_offset()), (bytes.len(), 1));
-            assert_eq!(decode(&bytes).to_string(), format!("[{said}]"));
+            assert_eq!(decode(&bytes).to_string(), format!("[{text}]"));
         }
         let two = made("[{records: [a]}, {records: [b], producer: [5, 0, 3]}]");
         assert!(decode(&two[..two.len() - 1]).to_string().ends_with("{cutAfter: 68}]"));

@@ -112,7 +112,7 @@ impl TestCluster for Simulated {
     }
 
     fn act(&mut self, what: &str, node: i32) -> anyhow::Result<()> {
-        host::call(|| Call::Act(what.to_owned(), node)).transpose()?;
+        host::call(|| Call::Node(what.to_owned(), node)).transpose()?;
         match what {
             "start" | "resume" => self.running.insert(node),
             _ => self.running.remove(&node),
@@ -192,11 +192,11 @@ pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes)
     // The channel closes when the player's thread ends.
     while let Ok(call) = called.recv() {
         let outcome = match call {
-            Call::Act(what, node) if what == "start" => {
+            Call::Node(what, node) if what == "start" => {
                 let address = addresses.iter().find(|(own, _)| *own == node).map_or("", |(_, address)| address);
                 nodes.start(node, &configuration(node, address)).map(|()| CallResult::default())
             }
-            Call::Act(what, node) => {
+            Call::Node(what, node) => {
                 nodes.act(&what, node).await;
                 Ok(CallResult::default())
             }
@@ -236,7 +236,7 @@ async fn carry_out(
         }
         Call::Close(number) => connections[number] = None,
         Call::Sleep(duration) => time::sleep(duration).await,
-        Call::Act(..) => {}
+        Call::Node(..) => {}
     }
     Ok(outcome)
 }

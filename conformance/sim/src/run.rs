@@ -211,7 +211,7 @@ const OPERATOR_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Runs the simulation's clients and faults on the cluster. Returns an error if the simulation cannot continue.
 async fn run_load(simulation: &Simulation, cluster: &mut Cluster) -> Result<Observed, String> {
-    let config = ClientConfig { patience: TIMEOUT, request_timeout: REQUEST_TIMEOUT, ..ClientConfig::default() };
+    let config = ClientConfig { retry_timeout: TIMEOUT, request_timeout: REQUEST_TIMEOUT, ..ClientConfig::default() };
     let client = Client::connect(&cluster.bootstrap(), config).await.map_err(|e| format!("no broker responds: {e}"))?;
     client.wait_for_brokers(BROKERS as usize).await.map_err(|e| format!("not all brokers are there: {e}"))?;
     let configs = [("min.insync.replicas", "2")];

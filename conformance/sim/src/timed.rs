@@ -182,7 +182,8 @@ pub fn timed_scenario(name: &str, seed: u64, rules: Rules) -> RunResult {
 
 impl<'a> TimedScenario<'a> {
     async fn start(cluster: &'a mut Cluster, seed: u64) -> Checked<TimedScenario<'a>> {
-        let config = ClientConfig { backoff: Duration::from_millis(20), patience: TIMEOUT, ..ClientConfig::default() };
+        let config =
+            ClientConfig { backoff: Duration::from_millis(20), retry_timeout: TIMEOUT, ..ClientConfig::default() };
         let connect = async {
             let client = Client::connect(&cluster.bootstrap(), config).await?;
             client.wait_for_brokers(BROKERS as usize).await.map(|()| client)

@@ -133,7 +133,7 @@ fn site(target: &Target) -> ClusterInfo {
     let mut site = ClusterInfo::default();
     (site.brokers, site.versions, site.prefix) =
         (target.brokers.clone(), target.versions.clone(), target.prefix.clone());
-    (site.assigns_replicas, site.patience) = (target.assigns_replicas, target.timeout());
+    (site.assigns_replicas, site.timeout) = (target.assigns_replicas, target.timeout());
     site.security = target.options.client.security.clone();
     site.controller = target.controller();
     // The scripts' topics have one replica, and records from 1970.

@@ -76,7 +76,7 @@ pub(crate) fn run(target: &Target) -> LocalBoxFuture<'_, Vec<Check>> {
 /// Checks that each broker refuses a client with this `security`. The real client must reach the same broker, or the
 /// refusal proves nothing.
 async fn refuses(target: &Target, security: ClientSecurity, must_say_why: bool) -> Result<(), NotPassed> {
-    let config = ClientConfig { security, patience: Duration::ZERO, ..target.options.client.clone() };
+    let config = ClientConfig { security, retry_timeout: Duration::ZERO, ..target.options.client.clone() };
     for (node, address) in &target.brokers {
         match Client::connect(std::slice::from_ref(address), config.clone()).await {
             Ok(_) => return Err(NotPassed::failed(format!("broker {node} has returned its metadata"))),

@@ -60,8 +60,9 @@ type Surveyed = (Option<Target>, Vec<Check>);
 pub(crate) fn survey(options: &Options) -> LocalBoxFuture<'_, Result<Surveyed, ClientError>> {
     Box::pin(async move {
         wait_for_listener(options).await?;
-        let (limit, mut checks) = (4 * options.client.patience, checks());
-        let mut watch = Watch::new(Timeouts { timeout: options.client.patience, initial_delay: None }, BTreeMap::new());
+        let (limit, mut checks) = (4 * options.client.retry_timeout, checks());
+        let mut watch =
+            Watch::new(Timeouts { timeout: options.client.retry_timeout, initial_delay: None }, BTreeMap::new());
         let client =
             Client::unconnected(options.bootstrap.clone(), options.client.clone()).with_monitor(&watch.monitor);
         let met = async {

@@ -60,7 +60,7 @@ pub(crate) fn checked(what: &str, code: i16) -> Result<(), ClientError> {
 
 impl Target {
     pub fn timeout(&self) -> Duration {
-        self.options.client.patience
+        self.options.client.retry_timeout
     }
 
     pub fn timeouts(&self) -> Timeouts {

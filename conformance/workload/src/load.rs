@@ -251,7 +251,7 @@ impl Load {
     /// responses; each partition's log is read back; readers and groups reach the end; members leave. Returns
     /// everything that failed.
     pub async fn finish(mut self) -> Vec<String> {
-        let timeout = self.context.client.config().patience;
+        let timeout = self.context.client.config().retry_timeout;
         self.stage.send_replace(Stage::Draining);
         let mut findings =
             self.join("a producer hangs", 3 * timeout, |plan| matches!(plan, ClientPlan::Producer { .. })).await;

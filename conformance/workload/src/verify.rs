@@ -100,7 +100,7 @@ pub async fn carry_out(cluster: &mut impl Processes, plan: &Plan, progress: impl
     // Restart killed nodes whatever happened: traces of nodes that restarted and stopped are complete, so they can be
     // validated to the end.
     for node in cluster.down() {
-        let back = time::timeout(plan.patience, cluster.restart(node)).await;
+        let back = time::timeout(plan.timeout, cluster.restart(node)).await;
         if let Ok(Err(error)) = back {
             report.findings.push(error.to_string());
         }
@@ -140,7 +140,7 @@ struct Run<'a, C> {
 
 impl<C: Processes> Run<'_, C> {
     async fn load_and_kill(mut self, progress: &impl Fn(&str)) -> Result<TransactionJudgement, Stopped> {
-        let config = ClientConfig { patience: self.plan.patience, ..ClientConfig::default() };
+        let config = ClientConfig { retry_timeout: self.plan.timeout, ..ClientConfig::default() };
         let stuck = |what: &str, error: ClientError| Stopped(format!("{what}: {error}"));
         let bootstrap = self.cluster.bootstrap();
         let client = Client::connect(&bootstrap, config).await.map_err(|e| stuck("no broker responds", e))?;
@@ -156,7 +156,7 @@ impl<C: Processes> Run<'_, C> {
         }
         let queue = self.start_queue(&client).await.map_err(|e| stuck("cannot prepare a share group", e))?;
         let load = Load::start(
-            &client.with_retry_timeout(2 * self.plan.patience),
+            &client.with_retry_timeout(2 * self.plan.timeout),
             LoadConfig { value_bytes: self.plan.value_bytes, ..LoadConfig::default() },
             &self.plan.clients(),
             &self.history,
@@ -245,7 +245,7 @@ impl<C: Processes> Run<'_, C> {
             }
         }
         let epoch = partition.leader_epoch;
-        let moved = client.wait_for_topic(TOPIC, self.plan.patience, |topic| {
+        let moved = client.wait_for_topic(TOPIC, self.plan.timeout, |topic| {
             topic.partitions.get(&0).is_some_and(|p| p.leader_epoch > epoch && p.leader.is_some_and(|l| l != victim))
         });
         moved.await.map_err(|e| Stopped(format!("no new leader after node {victim} was killed: {e}")))?;
@@ -267,7 +267,7 @@ impl<C: Processes> Run<'_, C> {
             self.cluster.kill(*node)?;
         }
         let alone = |topic: &Topic| topic.partitions.get(&0).is_some_and(|partition| partition.isr.len() == 1);
-        let seen = client.wait_for_topic(TOPIC, self.plan.patience, alone).await;
+        let seen = client.wait_for_topic(TOPIC, self.plan.timeout, alone).await;
         seen.map_err(|e| Stopped(format!("killed brokers remain in the ISR: {e}")))?;
         probes.check_acks_all_rejected(client).await.map_err(Stopped)?;
         let refused = |what: &str, error: ClientError| Stopped(format!("{what}: {error}"));
@@ -290,7 +290,7 @@ impl<C: Processes> Run<'_, C> {
         let refused = |error: ClientError| Stopped(format!("a reassignment: {error}"));
         client.reassign(TOPIC, 0, Some(two)).await.map_err(refused)?;
         let moved = |topic: &Topic| topic.partitions.get(&0).is_some_and(|partition| partition.replicas == two);
-        let seen = client.wait_for_topic(TOPIC, self.plan.patience, moved).await;
+        let seen = client.wait_for_topic(TOPIC, self.plan.timeout, moved).await;
         seen.map_err(|e| Stopped(format!("a replica was not removed: {e}")))?;
         client.reassign(TOPIC, 0, Some(all)).await.map_err(refused)?;
         self.in_sync(client).await?;
@@ -300,7 +300,7 @@ impl<C: Processes> Run<'_, C> {
     /// Waits until every replica of every partition is in sync.
     async fn in_sync(&mut self, client: &Client) -> Result<Topic, Stopped> {
         let full = |topic: &Topic| topic.partitions.values().all(|p| p.isr.len() == REPLICATION && p.leader.is_some());
-        let seen = client.wait_for_topic(TOPIC, self.plan.patience, full).await;
+        let seen = client.wait_for_topic(TOPIC, self.plan.timeout, full).await;
         self.cluster.check_alive()?;
         seen.map_err(|e| Stopped(format!("replicas did not get back in sync: {e}")))
     }
@@ -310,14 +310,14 @@ impl<C: Processes> Run<'_, C> {
     async fn progress(&mut self) -> Result<(), Stopped> {
         let acknowledged = || lock(&self.history).acknowledged_batches(&first_partition());
         let goal = acknowledged() + self.plan.batches_between;
-        let deadline = time::now() + self.plan.patience;
+        let deadline = time::now() + self.plan.timeout;
         let confirmed = || self.transactions.as_ref().map(TransactionLoad::confirmed);
         let (committed, _) = confirmed().unwrap_or_default();
         while acknowledged() < goal || confirmed().is_some_and(|(commits, aborts)| commits == committed || aborts == 0)
         {
             self.cluster.check_alive()?;
             if time::now() >= deadline {
-                let seconds = self.plan.patience.as_secs();
+                let seconds = self.plan.timeout.as_secs();
                 let what = if acknowledged() < goal { "records acknowledged" } else { "transactions ended" };
                 return Err(Stopped(format!("the cluster is stuck: too few {what} in {seconds} s")));
             }

@@ -276,7 +276,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 impl Watch {
     async fn start(bootstrap: &[String], partitions: i32) -> anyhow::Result<Watch> {
-        let config = ClientConfig { patience: Duration::from_secs(1), ..ClientConfig::default() };
+        let config = ClientConfig { retry_timeout: Duration::from_secs(1), ..ClientConfig::default() };
         let admin = Admin::connect(bootstrap, config).await?;
         let (polled, reports) = (Arc::new(Mutex::new(PolledOffsets::default())), Reports::default());
         let (into, of) = (polled.clone(), reports.clone());

@@ -133,7 +133,8 @@ impl Cluster {
             let changes: String = plan.changes.iter().map(|change| format!(",change={change}")).collect();
             flags.push(format!("{},run={run}{changes}", setup.agent_flag(&traces)));
         }
-        let config = ClientConfig { patience: TIMEOUT, backoff: Duration::from_millis(100), ..ClientConfig::default() };
+        let config =
+            ClientConfig { retry_timeout: TIMEOUT, backoff: Duration::from_millis(100), ..ClientConfig::default() };
         let (nodes, client) =
             (Launcher::new(&software, &flags, data.path()), Client::unconnected(bootstrap.clone(), config));
         let mut cluster = Cluster { nodes, network, client, traces, bootstrap, _data: data, _ports: ports };

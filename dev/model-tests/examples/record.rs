@@ -13,7 +13,7 @@ fn main() -> anyhow::Result<()> {
     let kills = args.next().and_then(|n| n.parse().ok()).unwrap_or(2);
     std::fs::create_dir_all(&dir)?;
     let spec = ClusterSpec { arguments: args.collect(), ..ClusterSpec::new(program, dir) };
-    let plan = Plan { kills, starve: true, patience: Duration::from_secs(15), ..Plan::of_replication() };
+    let plan = Plan { kills, starve: true, timeout: Duration::from_secs(15), ..Plan::of_replication() };
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     let report = runtime.block_on(run(spec, &plan, |what| eprintln!("{what}")))?;
     println!("findings {:?}, anomalies {:?}", report.findings, report.judgement.anomalies);

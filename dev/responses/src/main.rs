@@ -68,7 +68,7 @@ fn record_all([reference, earlier]: &[Software; 2], scripts: Vec<Script>) -> any
         let again = play_fresh(reference, &script)?;
         for (first, second) in responses.iter().zip(&again).filter(|(first, second)| first != second) {
             println!("{}: '{}' in version {} differs between runs:", script.name, first.sentence, first.version);
-            println!("  {}\n  {}", first.said, second.said);
+            println!("  {}\n  {}", first.body, second.body);
             unstable += 1;
         }
         let text = write(&head(REFERENCE), &responses);
@@ -78,7 +78,7 @@ fn record_all([reference, earlier]: &[Software; 2], scripts: Vec<Script>) -> any
             let recorded = Recording::parse(&text).map_err(anyhow::Error::msg)?;
             let script = in_offered_versions(earlier, script)?;
             let mut differ = play_fresh(earlier, &script)?;
-            differ.retain(|response| recorded.get(response) != Some(&response.said));
+            differ.retain(|response| recorded.get(response) != Some(&response.body));
             store(EARLIER, &script.name, (!differ.is_empty()).then(|| write(&head(EARLIER), &differ)).as_deref())?;
             println!("{}: {EARLIER} responds differently to {} of them", script.name, differ.len());
         }
@@ -89,7 +89,7 @@ fn record_all([reference, earlier]: &[Software; 2], scripts: Vec<Script>) -> any
 /// The script without the request versions that are too new for this software.
 fn in_offered_versions(software: &Software, mut script: Script) -> anyhow::Result<Script> {
     let question = Script::parse("one/versions", "- {step: all, ApiVersions 0: {}}").map_err(anyhow::Error::msg)?;
-    let offered = play_fresh(software, &question)?.pop().context("no response to ApiVersions")?.said;
+    let offered = play_fresh(software, &question)?.pop().context("no response to ApiVersions")?.body;
     for step in &mut script.steps {
         let Step::Ask(ask) = step else { continue };
         let last = ask.request().and_then(|message| offered.at(&format!("apiKeys.apiKey={}.maxVersion", message.key)));
@@ -110,7 +110,7 @@ fn declare(program: &std::path::Path, scripts: &[Script]) -> anyhow::Result<Exit
             continue;
         }
         let kafka = recording(REFERENCE, &script.name)?;
-        let differs = |response: &Response| declared(response) && kafka.get(response) != Some(&response.said);
+        let differs = |response: &Response| declared(response) && kafka.get(response) != Some(&response.body);
         let responses: Vec<_> = play_fresh(&software, script)?.into_iter().filter(differs).collect();
         let text =
             write("Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.", &responses);

@@ -15,9 +15,9 @@ pub fn write(head: &str, responses: &[Response]) -> String {
         let _ = writeln!(out, "- step: {}", Value::Text(first.sentence.clone()));
         let mut bodies: Vec<(&Value, Vec<i16>)> = Vec::new();
         for response in step {
-            match bodies.iter_mut().find(|(value, _)| **value == response.said) {
+            match bodies.iter_mut().find(|(value, _)| **value == response.body) {
                 Some((_, versions)) => versions.push(response.version),
-                None => bodies.push((&response.said, vec![response.version])),
+                None => bodies.push((&response.body, vec![response.version])),
             }
         }
         for (value, versions) in bodies {
@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     fn response(sentence: &str, version: i16, body: &str) -> Response {
-        Response { sentence: sentence.into(), version, said: Value::parse(body).unwrap() }
+        Response { sentence: sentence.into(), version, body: Value::parse(body).unwrap() }
     }
 
     #[test]
@@ -50,6 +50,6 @@ mod tests {
         let text = write("head", &all);
         assert_eq!(text, "# head\n- step: \"A: b\"\n  1-2,4: {}\n  3: closed\n- step: c\n  0: {x: 1}\n");
         let recording = Recording::parse(&text).unwrap();
-        assert!(recording.len() == 5 && all.iter().all(|one| recording.get(one) == Some(&one.said)));
+        assert!(recording.len() == 5 && all.iter().all(|one| recording.get(one) == Some(&one.body)));
     }
 }

@@ -48,7 +48,7 @@ impl Nodes {
         let nodes = Nodes { bootstrap, folder, _ports: reserved };
         nodes.on_each(&nodes.line("sh {node}.sh"))?;
         let config = ClientConfig {
-            patience: Duration::from_secs(120),
+            retry_timeout: Duration::from_secs(120),
             backoff: Duration::from_millis(200),
             ..ClientConfig::default()
         };

@@ -19,7 +19,7 @@ const A_WHILE: Duration = Duration::from_millis(300);
 
 async fn connect(kafka: &Controlled) -> Client {
     let bootstrap: Vec<_> = kafka.bootstrap.split(',').map(String::from).collect();
-    let config = ClientConfig { request_timeout: TIMEOUT, patience: TIMEOUT, ..ClientConfig::default() };
+    let config = ClientConfig { request_timeout: TIMEOUT, retry_timeout: TIMEOUT, ..ClientConfig::default() };
     Client::connect(&bootstrap, config).await.unwrap()
 }
 

@@ -186,7 +186,7 @@ fn a_cluster_that_cannot_be_used_is_explained() {
         (kafka.clone(), &kafka, "cannot listen"),
     ] {
         let output = bellwether(["proxy", "--bootstrap", &bootstrap, "--listen", listen]);
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.code() == Some(2) && said.contains(why), "{why}: {said}");
+        let printed = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && printed.contains(why), "{why}: {printed}");
     }
 }

@@ -55,7 +55,7 @@ impl PortableScript {
         let mut player = Player {
             cluster,
             recordings: &recordings,
-            session: Session::new(Kept::new(), cluster.security.clone(), cluster.patience.max(LONGEST_WAIT + BEHIND)),
+            session: Session::new(Kept::new(), cluster.security.clone(), cluster.timeout.max(LONGEST_WAIT + BEHIND)),
             routes: Routes::new(cluster, *home),
             names: Names::new(format!("{}a{number}-", cluster.prefix)),
             sent: Vec::new(),
@@ -121,7 +121,7 @@ impl<'a> Player<'a> {
         planned: &Version,
     ) -> Result<Option<(Link, Request<'a>)>, Halt> {
         let Version { number: version, usage, .. } = *planned;
-        let key = Response { sentence: ask.sentence.clone(), version, said: Value::Null };
+        let key = Response { sentence: ask.sentence.clone(), version, body: Value::Null };
         let has_effect = api.writes && !self.recordings[0].get(&key).is_some_and(harm::is_refused_whole);
         // New topics are known to be ready, so a script need not wait for them.
         let waits = !ask.until.is_empty() && api.name != "ListOffsets";
@@ -200,7 +200,7 @@ impl<'a> Player<'a> {
             None => Duration::ZERO,
         };
         self.routes.last = Some(link.0);
-        let (timeout, began) = (self.cluster.patience.max(allowed), Instant::now());
+        let (timeout, began) = (self.cluster.timeout.max(allowed), Instant::now());
         let received = self.session.set_timeout(link, timeout).map_err(anyhow::Error::from);
         received.and_then(|()| self.session.receive(link, |response| self.names.incoming(response))).map_err(|why| {
             if has_timed_out(began, timeout) {
@@ -213,7 +213,7 @@ impl<'a> Player<'a> {
     /// Compares a response with the recordings of both Kafka versions, and returns the milder difference.
     fn compare(&self, api: &Api, usage: Use, received: &Received<'_>) -> (Effect, Detail) {
         let Request { ask, version, body, .. } = &received.request;
-        let key = Response { sentence: ask.sentence.clone(), version: *version, said: Value::Null };
+        let key = Response { sentence: ask.sentence.clone(), version: *version, body: Value::Null };
         let compare = |recorded| match usage {
             Use::Compare => harm::compare(api, body, recorded, &received.normalised),
             Use::Effect => harm::compare_effects(recorded, &received.normalised),
@@ -235,7 +235,7 @@ impl<'a> Player<'a> {
     /// must not be repeated, and otherwise whether its receiver may have changed.
     fn should_repeat(&self, api: &Api, received: &Received<'_>, effect: Effect) -> Option<bool> {
         let elapsed = received.request.began.elapsed();
-        if effect == Effect::Harmless || received.request.ask.later || elapsed > self.cluster.patience {
+        if effect == Effect::Harmless || received.request.ask.later || elapsed > self.cluster.timeout {
             return None;
         }
         let has = |errors: &[i64]| codes(&received.full).iter().any(|(_, code)| errors.contains(code));
@@ -271,7 +271,7 @@ impl<'a> Player<'a> {
                     let (request, answer) = (body.to_string(), received.normalised.to_string());
                     self.played.harmful.push(Difference { step, api, request, what, answer, brief, kind, is_corrupt });
                 }
-                let key = Response { sentence: ask.sentence.clone(), version, said: Value::Null };
+                let key = Response { sentence: ask.sentence.clone(), version, body: Value::Null };
                 let is_refused = |response| harm::first_error(response).is_some();
                 let both_refuse =
                     is_refused(&received.normalised) && self.recordings[0].get(&key).is_some_and(is_refused);

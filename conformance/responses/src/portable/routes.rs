@@ -203,7 +203,7 @@ impl<'a> Routes<'a> {
             if is_done(&response) {
                 return Ok(response);
             }
-            if began.elapsed() > self.cluster.patience {
+            if began.elapsed() > self.cluster.timeout {
                 return Err(Halt::Broken(format!("broker {node} does not report {what}: {response}")));
             }
             std::thread::sleep(PAUSE);
@@ -221,10 +221,10 @@ impl<'a> Routes<'a> {
         let broken = |why: String| Halt::Broken(format!("{api} to broker {node}: {why}"));
         let mut connection = match self.connections.remove(&node) {
             Some(connection) => connection,
-            None => Connection::open(self.address(node)?, &self.cluster.security, self.cluster.patience)
+            None => Connection::open(self.address(node)?, &self.cluster.security, self.cluster.timeout)
                 .map_err(|e| broken(e.to_string()))?,
         };
-        let (version, began, waited) = (latest.min(*version.end()), Instant::now(), self.cluster.patience);
+        let (version, began, waited) = (latest.min(*version.end()), Instant::now(), self.cluster.timeout);
         let response = connection.ask(api, version, &Value::parse(body).map_err(broken)?);
         if response.is_err() && has_timed_out(began, waited) {
             self.unanswered = Some(Unanswered { api: api.to_owned(), version, waited });

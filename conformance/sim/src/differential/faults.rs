@@ -201,7 +201,7 @@ impl DifferentialTest<'_> {
         for pause in [TIMERS_RUN, PROMPT] {
             time::sleep(pause).await;
             for name in [TOPIC, "__consumer_offsets", "__transaction_state"] {
-                self.client.wait_for_topic(name, self.client.config().patience, is_whole).await?;
+                self.client.wait_for_topic(name, self.client.config().retry_timeout, is_whole).await?;
             }
         }
         self.client.list_offset(TOPIC, 0, LATEST).await?;

@@ -78,7 +78,7 @@ impl Operator {
             };
             match cluster.controllers().iter().map(|node| cluster.trace.replica(*node)).find(|key| !votes(key)) {
                 None if quorum.is_in_sync(cluster.controllers().len()) => break,
-                _ if begun.elapsed() > client.config().patience => {
+                _ if begun.elapsed() > client.config().retry_timeout => {
                     return Err(format!("the voters did not get back in sync: {quorum:?}"));
                 }
                 // The next round shows whether adding the voter worked. A controller with a new disk is not added: it
@@ -130,7 +130,9 @@ where
     let begun = time::now();
     loop {
         match command().await {
-            Err(error) if may_pass(&error) && begun.elapsed() < client.config().patience => time::sleep(BACKOFF).await,
+            Err(error) if may_pass(&error) && begun.elapsed() < client.config().retry_timeout => {
+                time::sleep(BACKOFF).await
+            }
             outcome => return outcome,
         }
     }

@@ -57,7 +57,7 @@ impl Writer {
         let timeouts = context.client.config();
         let config = ProducerConfig {
             request_timeout: timeouts.request_timeout,
-            delivery_timeout: timeouts.patience,
+            delivery_timeout: timeouts.retry_timeout,
             retry_backoff: timeouts.backoff,
             repeat_every: if idempotent { REPEAT_EVERY } else { 0 },
             ..config

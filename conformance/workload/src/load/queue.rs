@@ -151,7 +151,7 @@ impl QueueLoad {
     /// everything that failed, and the judgement.
     pub async fn finish(mut self) -> (Vec<String>, QueueJudgement) {
         self.shared.draining.store(true, Ordering::Relaxed);
-        let deadline = time::now() + 2 * self.client.config().patience;
+        let deadline = time::now() + 2 * self.client.config().retry_timeout;
         let (mut findings, mut has_members) = (Vec::new(), false);
         for (plan, task) in &mut self.clients {
             if matches!(plan, QueuePlan::Member { .. }) && !task.is_finished() {
@@ -180,7 +180,7 @@ impl QueueLoad {
             let end = self.client.list_offset(TOPIC, partition, LATEST).await;
             ends.insert(partition, end.map_err(|error| format!("cannot find the end of {TOPIC}: {error}"))?);
         }
-        let deadline = time::now() + self.client.config().patience;
+        let deadline = time::now() + self.client.config().retry_timeout;
         for round in 0.. {
             let starts = self.client.share_starts(GROUP, TOPIC, PARTITIONS).await;
             let start = |partition| starts.as_ref().ok().and_then(|starts| starts.get(partition)).copied();

@@ -186,7 +186,7 @@ impl TransactionLoad {
 
     async fn stop(&mut self, findings: &mut Vec<String>) {
         self.shared.stopping.store(true, Ordering::Relaxed);
-        let deadline = time::now() + 2 * self.client.config().patience;
+        let deadline = time::now() + 2 * self.client.config().retry_timeout;
         for (plan, task) in &mut self.clients {
             match time::timeout_at(deadline, &mut *task).await {
                 Ok(Ok(found)) => findings.extend(found),
@@ -219,7 +219,7 @@ impl TransactionLoad {
 
     /// Waits until the transactions in the output are decided, or the client's retry timeout expires.
     async fn settle(&self) -> Result<(), ClientError> {
-        let deadline = time::now() + self.client.config().patience;
+        let deadline = time::now() + self.client.config().retry_timeout;
         for partition in 0..PARTITIONS {
             let end = self.client.list_offset(&self.shared.output, partition, LATEST).await?;
             loop {

@@ -38,7 +38,7 @@ pub struct Plan {
     /// Minimum number of batches acknowledged before and after each kill.
     pub batches_between: u64,
     /// How long the cluster may take to make progress after each step before it counts as stuck.
-    pub patience: Duration,
+    pub timeout: Duration,
 }
 
 /// The plan of `bellwether verify`.
@@ -57,7 +57,7 @@ impl Default for Plan {
             value_bytes: 100,
             pace: Duration::from_millis(3),
             batches_between: 100,
-            patience: Duration::from_secs(15),
+            timeout: Duration::from_secs(15),
         }
     }
 }

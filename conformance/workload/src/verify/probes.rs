@@ -29,7 +29,7 @@ impl Probes {
             producer,
             number: AtomicU64::new(0),
             value_bytes: plan.value_bytes,
-            timeout: plan.patience,
+            timeout: plan.timeout,
         }
     }
 

@@ -121,7 +121,7 @@ fn commands() -> Vec<Command> {
 async fn all_kinds_of_clients_and_commands_run_without_anomalies() {
     let nodes = cluster().await;
     let bootstrap: Vec<String> = nodes.iter().map(|node| node.address().to_string()).collect();
-    let config = ClientConfig { patience: Duration::from_secs(20), ..ClientConfig::default() };
+    let config = ClientConfig { retry_timeout: Duration::from_secs(20), ..ClientConfig::default() };
     let client = Client::connect(&bootstrap, config).await.unwrap();
     let history = SharedHistory::default();
     for topic in [create("orders", 3), create("brief", 2)] {

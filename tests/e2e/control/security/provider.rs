@@ -66,10 +66,10 @@ fn since_kafka_4_4_signed_tokens_need_an_expected_issuer_and_audience() {
         let command =
             format!("broker --listen 127.0.0.1:0 --until-stdin-closes {flags} -c sasl.oauthbearer.expected.{given}=x");
         let output = crate::support::bellwether(command.split_whitespace());
-        let said = String::from_utf8_lossy(&output.stderr);
+        let printed = String::from_utf8_lossy(&output.stderr);
         assert!(
-            output.status.code() == Some(2) && said.contains(&format!("allow.unverified.{lacking}=true")),
-            "{said}"
+            output.status.code() == Some(2) && printed.contains(&format!("allow.unverified.{lacking}=true")),
+            "{printed}"
         );
     }
     broker(&format!("{flags} --kafka-version 4.3"));

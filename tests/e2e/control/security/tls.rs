@@ -178,8 +178,11 @@ fn security_that_cannot_work_is_refused_without_showing_a_secret() {
         ("-c authorizer.class.name=com.example.Authorizer".to_owned(), "cannot be loaded"),
     ] {
         let output = bellwether(format!("broker --listen 127.0.0.1:0 --until-stdin-closes {flags}").split(' '));
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.code() == Some(2) && said.contains(why) && !said.contains("hunter2"), "{flags}: {said}");
+        let printed = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            output.status.code() == Some(2) && printed.contains(why) && !printed.contains("hunter2"),
+            "{flags}: {printed}"
+        );
     }
 }
 
@@ -226,8 +229,8 @@ fn test_certificates_replace_no_file_and_their_own_directory_serves_again() {
         let dir = tempfile::tempdir().unwrap();
         std::fs::write(dir.path().join(name), &foreign).unwrap();
         let output = start(dir.path());
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert!(output.status.code() == Some(2) && said.contains(&format!("its {name} is not")), "{said}");
+        let printed = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && printed.contains(&format!("its {name} is not")), "{printed}");
         assert_eq!(std::fs::read(dir.path().join(name)).unwrap(), foreign);
     }
     let dir = tempfile::tempdir().unwrap();

@@ -160,10 +160,12 @@ fn conform_and_guarantees_log_in_and_a_wrong_password_is_the_users_mistake() {
             without_tls.status.code() == Some(2) && String::from_utf8_lossy(&without_tls.stderr).contains("uses TLS")
         );
         let output = run(command, "wrong");
-        let said = String::from_utf8_lossy(&output.stderr);
+        let printed = String::from_utf8_lossy(&output.stderr);
         assert!(
-            output.status.code() == Some(2) && said.contains("Authentication failed") && !said.contains("hunter2"),
-            "{said}"
+            output.status.code() == Some(2)
+                && printed.contains("Authentication failed")
+                && !printed.contains("hunter2"),
+            "{printed}"
         );
     }
 }
@@ -204,8 +206,8 @@ fn every_command_refuses_a_clients_setting_that_it_cannot_honour() {
             let mut process = spawn(Command::new(BELLWETHER).args(line.split(' ')));
             while process.next_line(TIMEOUT).is_ok() {}
             let has_failed = process.wait(TIMEOUT).is_ok_and(|status| !status.success());
-            let said = process.stdout().concat() + &process.stderr();
-            assert!(has_failed && said.contains(&format!("{name}: ")), "{command}: {name}: {said}");
+            let printed = process.stdout().concat() + &process.stderr();
+            assert!(has_failed && printed.contains(&format!("{name}: ")), "{command}: {name}: {printed}");
         }
     }
 }
@@ -220,7 +222,7 @@ fn the_tools_refuse_variables_for_security_that_they_cannot_honour() {
     ] {
         let line = format!("tool {tool} {}", broker.bootstrap);
         let output = Command::new(BELLWETHER).args(line.split(' ')).env(name, value).output().unwrap();
-        let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-        assert!(!output.status.success() && said.contains(name), "{said}");
+        let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        assert!(!output.status.success() && printed.contains(name), "{printed}");
     }
 }

@@ -103,7 +103,7 @@ pub(super) async fn commit_once_more(
     shared: &Arc<Shared>,
     plan: &ProcessorPlan,
 ) -> Result<(), ClientError> {
-    let deadline = time::now() + client.config().patience;
+    let deadline = time::now() + client.config().retry_timeout;
     loop {
         let attempt = async {
             let mut process = Process::start(client, Route::new(client.clone()), shared, plan).await?;

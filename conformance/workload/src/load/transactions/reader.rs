@@ -69,7 +69,7 @@ pub(super) async fn poll(
 
 /// Adds a partition to the history twice: as a consumer with `read_committed` gets it, and with all records and markers.
 pub(super) async fn read_back(client: &Client, shared: &Shared, partition: i32) -> Result<(), ClientError> {
-    let (begun, after) = (time::now(), client.config().patience);
+    let (begun, after) = (time::now(), client.config().retry_timeout);
     let is_below = |consumer: &Consumer, end| match consumer.position() {
         position if position < end && begun.elapsed() > after => {
             Err(ClientError::Timeout { what: format!("records of partition {partition} from {position} on"), after })
