@@ -169,16 +169,9 @@ pub(crate) fn await_leaders(bootstrap: &str, replicas: usize) -> anyhow::Result<
 /// The log ends of these partitions. A connection's requests are handled in order, so this includes everything sent
 /// before.
 pub(crate) fn ends(connection: &mut Connection, partitions: &[i32]) -> anyhow::Result<Vec<i64>> {
-    let mut topic = ListOffsetsTopic::default();
-    topic.name = name();
-    for index in partitions {
-        let mut partition = ListOffsetsPartition::default();
-        (partition.partition_index, partition.timestamp) = (*index, -1);
-        topic.partitions.push(partition);
-    }
-    let mut request = ListOffsetsRequest::default();
-    request.replica_id = (-1).into();
-    request.topics = vec![topic];
+    let latest = |index: &i32| ListOffsetsPartition::default().with_partition_index(*index).with_timestamp(-1);
+    let topic = ListOffsetsTopic::default().with_name(name()).with_partitions(partitions.iter().map(latest).collect());
+    let request = ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![topic]);
     let ResponseKind::ListOffsets(response) = connection.call(5, request)? else {
         bail!("not a response to ListOffsets")
     };

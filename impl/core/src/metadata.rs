@@ -121,22 +121,38 @@ pub enum MetadataRecord {
     },
     /// A user's SCRAM credential. [`ConfigResource::User`] has its iterations as a configuration. Unsetting that
     /// configuration removes the credential.
-    Credential { user: String, mechanism: String, keys: ScramKeys },
+    Credential {
+        /// The user's name.
+        user: String,
+        /// The mechanism's name, such as `SCRAM-SHA-256`.
+        mechanism: String,
+        /// What is kept of the password.
+        keys: ScramKeys,
+    },
     /// A new ACL.
     Acl {
+        /// The id by which it is deleted.
         #[serde(with = "as_id")]
         id: u128,
+        /// What it allows or denies.
         acl: Acl,
     },
     /// An ACL is deleted.
     RemoveAcl {
+        /// Its id.
         #[serde(with = "as_id")]
         id: u128,
     },
     /// A new or renewed delegation token.
-    Token { token: DelegationToken },
+    Token {
+        /// The whole token, which replaces one with the same id.
+        token: DelegationToken,
+    },
     /// A delegation token is deleted.
-    RemoveToken { id: String },
+    RemoveToken {
+        /// Its id.
+        id: String,
+    },
 }
 
 /// The older form of a registration, with a single listener.

@@ -144,24 +144,23 @@ pub(crate) fn describe_log_dirs(replicas: &Replicas, request: &DescribeLogDirsRe
         (partition.partition_size, partition.offset_lag) = (i64::try_from(size).unwrap_or(i64::MAX), lag);
         topics.entry(replica.topic.clone()).or_default().push(partition);
     }
-    let mut result = DescribeLogDirsResult::default();
-    result.topics = topics
-        .into_iter()
-        .map(|(name, mut partitions)| {
-            partitions.sort_by_key(|p| p.partition_index);
-            let mut topic = DescribeLogDirsTopic::default();
-            (topic.name, topic.partitions) = (TopicName(StrBytes::from(name.to_string())), partitions);
-            topic
-        })
-        .collect();
-    (result.total_bytes, result.usable_bytes) = (UNKNOWN_VOLUME_BYTES, UNKNOWN_VOLUME_BYTES);
-    result.log_dir = log_dir(&replicas.runtime);
+    let topic = |(name, mut partitions): (Arc<str>, Vec<DescribeLogDirsPartition>)| {
+        partitions.sort_by_key(|p| p.partition_index);
+        DescribeLogDirsTopic::default()
+            .with_name(TopicName(StrBytes::from(name.to_string())))
+            .with_partitions(partitions)
+    };
+    let mut result = DescribeLogDirsResult {
+        topics: topics.into_iter().map(topic).collect(),
+        total_bytes: UNKNOWN_VOLUME_BYTES,
+        usable_bytes: UNKNOWN_VOLUME_BYTES,
+        log_dir: log_dir(&replicas.runtime),
+        ..Default::default()
+    };
     if let Some(volume) = replicas.runtime.config.log_dir.as_ref().and_then(|dir| bellwether_env::fs::volume(dir).ok())
     {
         let bytes = |bytes| i64::try_from(bytes).unwrap_or(i64::MAX);
         (result.total_bytes, result.usable_bytes) = (bytes(volume.total), bytes(volume.available));
     }
-    let mut response = DescribeLogDirsResponse::default();
-    response.results = vec![result];
-    response
+    DescribeLogDirsResponse::default().with_results(vec![result])
 }

@@ -48,9 +48,13 @@ pub(crate) fn list_offsets(metadata: &Metadata, version: i16, request: &ListOffs
             .or_insert((partition, false));
     }
     let reply = |topic: &TopicName, partition: &ListOffsetsPartition, twice| {
-        let mut reply = ListOffsetsPartitionResponse::default();
-        reply.partition_index = partition.partition_index;
-        (reply.offset, reply.timestamp, reply.leader_epoch) = (-1, -1, -1);
+        let mut reply = ListOffsetsPartitionResponse {
+            partition_index: partition.partition_index,
+            offset: -1,
+            timestamp: -1,
+            leader_epoch: -1,
+            ..Default::default()
+        };
         let unsupported = match partition.timestamp {
             EARLIEST..0 => false,
             MAX_TIMESTAMP => version < 7,
@@ -82,10 +86,8 @@ pub(crate) fn list_offsets(metadata: &Metadata, version: i16, request: &ListOffs
     };
     let mut response = ListOffsetsResponse::default();
     for (name, partitions) in asked {
-        let mut topic = ListOffsetsTopicResponse::default();
-        topic.name = name.clone();
-        topic.partitions = partitions.into_values().map(|(partition, twice)| reply(name, partition, twice)).collect();
-        response.topics.push(topic);
+        let partitions = partitions.into_values().map(|(partition, twice)| reply(name, partition, twice)).collect();
+        response.topics.push(ListOffsetsTopicResponse::default().with_name(name.clone()).with_partitions(partitions));
     }
     response
 }

@@ -124,10 +124,10 @@ fn ask(
 
 fn config_of(broker: &Config) -> TransactionConfig {
     let time = |name: &str| u64::try_from(broker.number(name)).unwrap_or(0);
-    let mut config = TransactionConfig::default();
-    config.max_timeout_ms = broker.number("transaction.max.timeout.ms");
-    config.timeout_check_ms = time("transaction.abort.timed.out.transaction.cleanup.interval.ms");
-    config.id_expiration_ms = broker.number("transactional.id.expiration.ms");
-    config.expiration_check_ms = time("transaction.remove.expired.transaction.cleanup.interval.ms");
-    config
+    TransactionConfig {
+        max_timeout_ms: broker.number("transaction.max.timeout.ms"),
+        timeout_check_ms: time("transaction.abort.timed.out.transaction.cleanup.interval.ms"),
+        id_expiration_ms: broker.number("transactional.id.expiration.ms"),
+        expiration_check_ms: time("transaction.remove.expired.transaction.cleanup.interval.ms"),
+    }
 }

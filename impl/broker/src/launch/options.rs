@@ -13,22 +13,37 @@ use crate::config::{CLUSTER_ID, Config, HostPort, Listener};
 /// The options of `bellwether broker` that affect the configuration. Each field has the name of its flag.
 #[derive(Clone, Default)]
 pub struct Options {
+    /// The number of nodes of a whole cluster in this process.
     pub nodes: Option<u16>,
+    /// The address on which clients connect.
     pub listen: Option<HostPort>,
+    /// The address that clients are told.
     pub advertise: Option<HostPort>,
+    /// The folder for the logs.
     pub data_dir: Option<PathBuf>,
+    /// A properties file with Kafka's settings.
     pub config: Option<PathBuf>,
+    /// Whether the environment variables of Kafka's images are read.
     pub from_env: bool,
     /// `-c KEY=VALUE`.
     pub set: Vec<String>,
+    /// Whether timeouts are short, for tests.
     pub test_timeouts: bool,
+    /// Whether the packages' defaults for several nodes apply.
     pub test_cluster: bool,
+    /// Whether a sweep's defaults for coordinators apply.
     pub quick_coordinators: bool,
+    /// The release of Kafka to behave like.
     pub kafka_version: Option<String>,
+    /// The id of a node that is one of several processes.
     pub node_id: Option<NodeId>,
+    /// Kafka's `process.roles`.
     pub roles: Option<String>,
+    /// Kafka's `controller.quorum.voters`.
     pub voters: Option<String>,
+    /// Whether one of the packages has started the process.
     pub embedded: bool,
+    /// The flags for TLS and SASL.
     pub security: SecurityOptions,
 }
 

@@ -11,10 +11,7 @@ use crate::config::release::Release;
 /// Formats version ranges for ApiVersions.
 pub(crate) fn api_versions(served: impl Iterator<Item = VersionRange>) -> Vec<ApiVersion> {
     let row = |range: VersionRange| {
-        let mut version = ApiVersion::default();
-        version.api_key = range.key as i16;
-        (version.min_version, version.max_version) = (range.min, range.max);
-        version
+        ApiVersion::default().with_api_key(range.key as i16).with_min_version(range.min).with_max_version(range.max)
     };
     served.map(row).collect()
 }
@@ -34,11 +31,11 @@ pub(super) fn decode(frame: Bytes, release: Release) -> Result<Request, WireErro
 /// Responds to a client that is newer than this broker: UNSUPPORTED_VERSION in version 0, with the versions of
 /// ApiVersions, so that the client can retry (KIP-511).
 pub(super) fn unsupported(correlation_id: i32, release: Release) -> Response {
-    let mut body = ApiVersionsResponse::default();
-    body.error_code = ResponseError::UnsupportedVersion.code();
-    body.api_keys = api_versions(
-        SUPPORTED.iter().filter(|range| range.key == ApiKey::ApiVersions).filter_map(|ours| release.versions(ours)),
-    );
+    let versions =
+        SUPPORTED.iter().filter(|range| range.key == ApiKey::ApiVersions).filter_map(|ours| release.versions(ours));
+    let body = ApiVersionsResponse::default()
+        .with_error_code(ResponseError::UnsupportedVersion.code())
+        .with_api_keys(api_versions(versions));
     match encode_response(ApiKey::ApiVersions, 0, correlation_id, None, &body.into()) {
         Ok(frame) => Response::Now(vec![frame]),
         Err(_) => Response::Close,

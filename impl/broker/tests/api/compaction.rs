@@ -51,9 +51,10 @@ async fn commit(client: &Client, group: &str, offsets: &[(i32, i64)]) -> i16 {
     };
     let mut topic = OffsetCommitRequestTopic::default();
     (topic.name, topic.partitions) = (name("t"), offsets.iter().map(row).collect());
-    let mut request = OffsetCommitRequest::default();
-    request.group_id = text(group).into();
-    (request.generation_id_or_member_epoch, request.topics) = (-1, vec![topic]);
+    let request = OffsetCommitRequest::default()
+        .with_group_id(text(group).into())
+        .with_generation_id_or_member_epoch(-1)
+        .with_topics(vec![topic]);
     let ResponseKind::OffsetCommit(response) = client.call(8, request).await else { panic!("wrong response") };
     response.topics[0].partitions.iter().map(|p| p.error_code).max().unwrap_or(-1)
 }

@@ -367,10 +367,9 @@ impl GroupResponse {
 }
 
 pub(super) fn deleted(id: &str, error: Option<ResponseError>) -> DeletableGroupResult {
-    let mut result = DeletableGroupResult::default();
-    result.group_id = StrBytes::from(id.to_string()).into();
-    result.error_code = error.map_or(0, |e| e.code());
-    result
+    DeletableGroupResult::default()
+        .with_group_id(StrBytes::from(id.to_string()).into())
+        .with_error_code(error.map_or(0, |e| e.code()))
 }
 
 /// Filter values in lower case: ListGroups ignores case.

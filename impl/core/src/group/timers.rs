@@ -6,6 +6,7 @@ use crate::Millis;
 
 /// The purpose of a timer. Each timer exists once; setting it again moves it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[allow(missing_docs, reason = "the fields are the ids of the group and of the member")]
 pub enum Timer {
     /// A classic group continues with the members that have joined.
     Join { group: String },

@@ -76,7 +76,7 @@ impl Pieces {
 
 #[cfg(test)]
 mod tests {
-    use bellwether_wire::{BatchHeader, batch};
+    use bellwether_wire::batch;
 
     use super::*;
 
@@ -99,20 +99,50 @@ mod tests {
         assert_eq!(first_ten_bytes(page.clone()).as_ptr(), page.as_ptr());
     }
 
+    const NO_LIMIT: Limit<'_> = Limit { max_bytes: usize::MAX, at_least_one: true, exact: true, is_hidden: &|_| false };
+
+    /// A batch of two records.
+    fn batch_at(base_offset: i64) -> Vec<u8> {
+        let (no_epoch, no_sequence) = (-1, -1);
+        let records = [(None, Some("a".into()), 0), (None, None, 0)];
+        let built = batch::build(&records, batch::NO_PRODUCER_ID, no_epoch, no_sequence);
+        [&base_offset.to_be_bytes()[..], &built[8..]].concat()
+    }
+
+    /// The offsets 4 to 9.
+    fn three_batches() -> Vec<u8> {
+        [batch_at(4), batch_at(6), batch_at(8)].concat()
+    }
+
+    /// The bytes in pieces of each possible size.
+    fn in_all_sizes(bytes: &[u8]) -> impl Iterator<Item = (usize, Pieces)> {
+        (1..=bytes.len()).map(|size| (size, Pieces(bytes.chunks(size).map(Bytes::copy_from_slice).collect())))
+    }
+
     #[test]
     fn batches_are_found_wherever_the_pieces_end() {
-        let one = batch::build(&[(None, Some("a".into()), 0), (None, None, 0)], -1, -1, -1);
-        let at = |offset: i64| [&offset.to_be_bytes()[..], &one[8..]].concat();
-        let all = [at(4), at(6), at(8)].concat();
-        let limit =
-            Limit { max_bytes: usize::MAX, at_least_one: true, exact: true, is_hidden: &|_: &BatchHeader| false };
-        for size in 1..=all.len() {
-            let mut pieces = Pieces(all.chunks(size).map(Bytes::copy_from_slice).collect());
-            assert_eq!(pieces.whole_batches(10, limit).unwrap(), (all.len(), 10), "pieces of {size}");
-            assert_eq!(pieces.whole_batches(9, limit).unwrap(), (2 * one.len(), 8), "pieces of {size}");
+        let all = three_batches();
+        for (size, pieces) in in_all_sizes(&all) {
+            assert_eq!(pieces.whole_batches(10, NO_LIMIT).unwrap(), (all.len(), 10), "pieces of {size}");
+        }
+    }
+
+    #[test]
+    fn a_batch_that_reaches_beyond_the_last_offset_is_left_out() {
+        let two_batches = 2 * batch_at(4).len();
+        for (size, pieces) in in_all_sizes(&three_batches()) {
+            assert_eq!(pieces.whole_batches(9, NO_LIMIT).unwrap(), (two_batches, 8), "pieces of {size}");
+        }
+    }
+
+    #[test]
+    fn a_batch_that_has_lost_its_last_byte_is_left_out() {
+        let all = three_batches();
+        let two_batches = 2 * batch_at(4).len();
+        for (size, mut pieces) in in_all_sizes(&all) {
             pieces.truncate(all.len() - 1);
             assert_eq!(pieces.0.concat(), all[..all.len() - 1]);
-            assert_eq!(pieces.whole_batches(10, limit).unwrap(), (2 * one.len(), 8), "pieces of {size}");
+            assert_eq!(pieces.whole_batches(10, NO_LIMIT).unwrap(), (two_batches, 8), "pieces of {size}");
         }
     }
 }

@@ -335,24 +335,23 @@ fn commit(member: &str, epoch: i32, topic: &str, partition: i32, offset: i64, me
     row.committed_metadata = Some(text(metadata));
     let mut topics = OffsetCommitRequestTopic::default();
     (topics.name, topics.partitions) = (text(topic).into(), vec![row]);
-    let mut request = OffsetCommitRequest::default();
-    request.group_id = group_id();
-    (request.member_id, request.generation_id_or_member_epoch) = (text(member), epoch);
-    request.retention_time_ms = -1;
-    request.topics = vec![topics];
-    request
+    OffsetCommitRequest {
+        group_id: group_id(),
+        member_id: text(member),
+        generation_id_or_member_epoch: epoch,
+        retention_time_ms: -1,
+        topics: vec![topics],
+        ..Default::default()
+    }
 }
 
 fn fetch(topic: Option<&str>, member: Option<&str>, epoch: i32) -> OffsetFetchRequestGroup {
-    let mut request = OffsetFetchRequestGroup::default();
-    request.group_id = group_id();
-    (request.member_id, request.member_epoch) = (member.map(text), epoch);
-    request.topics = topic.map(|topic| {
-        let mut row = OffsetFetchRequestTopics::default();
-        (row.name, row.partition_indexes) = (text(topic).into(), vec![0]);
-        vec![row]
-    });
-    request
+    let row = |topic| OffsetFetchRequestTopics::default().with_name(text(topic).into()).with_partition_indexes(vec![0]);
+    OffsetFetchRequestGroup::default()
+        .with_group_id(group_id())
+        .with_member_id(member.map(text))
+        .with_member_epoch(epoch)
+        .with_topics(topic.map(|topic| vec![row(topic)]))
 }
 
 /// The assignment of a consumer group's member, by topic number.
