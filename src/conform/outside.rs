@@ -149,9 +149,13 @@ pub(super) fn run(args: &Args) -> anyhow::Result<ExitCode> {
     run.options.client = command_config::config(entries, run.options.client)?;
     run.options.bootstrap = own.bootstrap.iter().map(HostPort::to_string).collect();
     run.options.prefix = own.prefix.clone().unwrap_or(run.options.prefix);
-    let mut lines = CommandLines::default();
-    (lines.kill, lines.stop, lines.start) = (own.kill_cmd.clone(), own.stop_cmd.clone(), own.start_cmd.clone());
-    (lines.pause, lines.resume) = (own.pause_cmd.clone(), own.resume_cmd.clone());
+    let lines = CommandLines {
+        kill: own.kill_cmd.clone(),
+        stop: own.stop_cmd.clone(),
+        start: own.start_cmd.clone(),
+        pause: own.pause_cmd.clone(),
+        resume: own.resume_cmd.clone(),
+    };
     let faults = [(&lines.kill, NodeFault::Kill), (&lines.stop, NodeFault::Stop), (&lines.pause, NodeFault::Pause)];
     let faults = faults.into_iter().filter(|(line, _)| line.is_some()).map(|(_, fault)| fault).collect();
 

@@ -23,8 +23,11 @@ pub fn guarantees(seed: u64, rules: Rules) -> RunResult {
         ..ClusterConfig::new(Quorum::default(), rules)
     };
     simulate(("the guarantees", seed), setup, async |cluster| {
-        let mut options = Options::new(cluster.bootstrap());
-        (options.only, options.duration) = (vec!["guarantees".into()], Duration::from_secs(60));
+        let options = Options {
+            only: vec!["guarantees".into()],
+            duration: Duration::from_secs(60),
+            ..Options::new(cluster.bootstrap())
+        };
         let connect = async {
             Client::connect(&options.bootstrap, ClientConfig::default())
                 .await?

@@ -102,9 +102,12 @@ fn clients(transaction_version: i16, every_ms: u64, rng: &mut Rng) -> Vec<Transa
     // restarts for each transaction.
     let processors = [("billing", newest, newest == older), ("shipping", older, rng.below(2) == 0)];
     let processors = processors.map(|(id, protocol, restarts)| {
-        let mut plan = ProcessorPlan::new(id, protocol, every_ms);
-        (plan.restarts, plan.timeout_ms) = (restarts, any(&[300, 600, 1_500], 600, rng));
-        TransactionalPlan::Processor(plan)
+        let timeout_ms = any(&[300, 600, 1_500], 600, rng);
+        TransactionalPlan::Processor(ProcessorPlan {
+            restarts,
+            timeout_ms,
+            ..ProcessorPlan::new(id, protocol, every_ms)
+        })
     });
     let readers = [(0, None), (1, Some("rack-3".to_owned()))];
     processors

@@ -83,7 +83,7 @@ async fn play(target: &Target, script: &'static PortableScript) -> Result<Script
             Requirement::Kip890 if target.transactions.clone()? != TransactionProtocol::Kip890 => {
                 return Err(NotPassed::not_offered("it lacks transaction.version 2"));
             }
-            _ => drop(target.transactions.clone()?),
+            Requirement::Transactions | Requirement::Kip890 => drop(target.transactions.clone()?),
         }
     }
     let mut played = play_once(target, script, site(target)).await?;
@@ -130,18 +130,22 @@ async fn play_once(
 }
 
 fn site(target: &Target) -> ClusterInfo {
-    let mut site = ClusterInfo::default();
-    (site.brokers, site.versions, site.prefix) =
-        (target.brokers.clone(), target.versions.clone(), target.prefix.clone());
-    (site.assigns_replicas, site.timeout) = (target.assigns_replicas, target.timeout());
-    site.security = target.options.client.security.clone();
-    site.controller = target.controller();
     // The scripts' topics have one replica, and records from 1970.
-    site.topic_configs = target.topic_configs.iter().filter(|(name, _)| name != MIN_ISR).cloned().collect();
+    let mut topic_configs = Vec::from_iter(target.topic_configs.iter().filter(|(name, _)| name != MIN_ISR).cloned());
     if target.has_retention {
-        site.topic_configs.push(("retention.ms".into(), "-1".into()));
+        topic_configs.push(("retention.ms".into(), "-1".into()));
     }
-    site
+    ClusterInfo {
+        brokers: target.brokers.clone(),
+        controller: target.controller(),
+        versions: target.versions.clone(),
+        prefix: target.prefix.clone(),
+        topic_configs,
+        assigns_replicas: target.assigns_replicas,
+        timeout: target.timeout(),
+        security: target.options.client.security.clone(),
+        stop: Default::default(),
+    }
 }
 
 fn judge(target: &Target, check: Check, played: Result<ScriptResult, NotPassed>) -> Check {

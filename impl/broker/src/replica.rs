@@ -128,9 +128,6 @@ struct Inner {
     fx: Effects,
 }
 
-/// The key under which all consumers' notifiers are registered. They are never notified individually.
-const CONSUMER: NodeId = -1;
-
 static TOKENS: AtomicU64 = AtomicU64::new(1);
 
 fn random() -> u128 {

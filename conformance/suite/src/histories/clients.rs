@@ -171,11 +171,14 @@ impl Clients {
                 interference.map_or_else(|| client.sibling(), |interference| client.with_interference(interference));
             let (mut transactions, mut transactional_id) = (None, None);
             if parts.contains(&Part::Transactions) {
-                let mut config = TransactionConfig::default();
-                (config.prefix, config.reads_output, config.journal) = (prefix.clone(), true, journal.clone());
-                // Apache Kafka 4.1.2 has responded to an EndTxn with UNKNOWN_SERVER_ERROR. The history shows whether such
-                // an error does any harm.
-                config.survives_server_errors = true;
+                let config = TransactionConfig {
+                    prefix: prefix.clone(),
+                    reads_output: true,
+                    // Apache Kafka 4.1.2 has responded to an EndTxn with UNKNOWN_SERVER_ERROR. The history shows whether
+                    // such an error does any harm.
+                    survives_server_errors: true,
+                    journal: journal.clone(),
+                };
                 for topic in config.topics() {
                     target.topic(&client, &topic[target.prefix.len()..], TransactionLoad::PARTITIONS, &[]).await?;
                 }
@@ -344,9 +347,8 @@ fn members(group: &str, topic: &str, protocol: Protocol, lasts: Duration) -> imp
 /// not guarantee exactly-once processing: `guarantees.transactions.late-end` shows why.
 fn transactional_plans(newest: TransactionProtocol) -> Vec<TransactionalPlan> {
     let processors = [("billing", newest), ("shipping", TransactionProtocol::Older)].map(|(id, protocol)| {
-        let mut plan = ProcessorPlan::new(id, protocol, 30);
-        plan.restarts = protocol == TransactionProtocol::Older;
-        TransactionalPlan::Processor(plan)
+        let restarts = protocol == TransactionProtocol::Older;
+        TransactionalPlan::Processor(ProcessorPlan { restarts, ..ProcessorPlan::new(id, protocol, 30) })
     });
     let readers = (0..TransactionLoad::PARTITIONS).map(|partition| TransactionalPlan::Reader { partition, rack: None });
     processors.into_iter().chain(readers).collect()

@@ -170,7 +170,7 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
         if has_succeeded || is_begun && (fault == NodeFault::Pause || !self.responds(node).await) {
             let back = match fault {
                 NodeFault::Pause => self.nodes.processes.resume(node),
-                _ => self.nodes.processes.restart(node).await,
+                NodeFault::Kill | NodeFault::Stop => self.nodes.processes.restart(node).await,
             };
             outcome = outcome.and(back);
         }

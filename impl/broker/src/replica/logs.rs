@@ -9,7 +9,7 @@ use bellwether_sync::Notifier;
 use bellwether_wire::ResponseError;
 
 use super::outbox::Maintenance;
-use super::{CONSUMER, Inner, Offline, Replica, TopicSettings, random};
+use super::{Inner, Offline, Replica, TopicSettings, random};
 use crate::clock::clients_ms;
 
 impl Replica {

@@ -254,11 +254,7 @@ mod tests {
 
     #[test]
     fn the_default_is_half_of_the_memory_or_a_quarter_of_the_address_space() {
-        let within = |resident, address_space| {
-            let mut capacity = Capacity::default();
-            (capacity.resident, capacity.address_space) = (resident, address_space);
-            MemoryLimit::within(capacity).0
-        };
+        let within = |resident, address_space| MemoryLimit::within(Capacity { resident, address_space }).0;
         assert_eq!(
             [within(Some(800), None), within(Some(800), Some(400)), within(Some(80), Some(400))],
             [400, 100, 40]

@@ -8,7 +8,7 @@ use bellwether_sync::Notifier;
 use bellwether_wire::{Batch, ResponseError, batch};
 use bytes::{Bytes, BytesMut};
 
-use super::{CONSUMER, Inner, OFFSETS_TOPIC, Offline, Replica, token};
+use super::{Inner, OFFSETS_TOPIC, Offline, Replica, token};
 
 impl Replica {
     /// The leader epoch, if this replica leads.

@@ -9,7 +9,7 @@ use bellwether_trace::NodeId;
 use bellwether_wire::{AbortedTransaction, BatchHeader, FetchPartition, ResponseError, batch};
 use bytes::Bytes;
 
-use super::{CONSUMER, Inner, Replica};
+use super::{Inner, Replica};
 
 /// One partition's part of the response to a consumer.
 pub(crate) struct Consumed {

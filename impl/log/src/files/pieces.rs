@@ -122,7 +122,7 @@ mod tests {
     #[test]
     fn batches_are_found_wherever_the_pieces_end() {
         let all = three_batches();
-        for (size, pieces) in in_all_sizes(&all) {
+        for (size, mut pieces) in in_all_sizes(&all) {
             assert_eq!(pieces.whole_batches(10, NO_LIMIT).unwrap(), (all.len(), 10), "pieces of {size}");
         }
     }
@@ -130,7 +130,7 @@ mod tests {
     #[test]
     fn a_batch_that_reaches_beyond_the_last_offset_is_left_out() {
         let two_batches = 2 * batch_at(4).len();
-        for (size, pieces) in in_all_sizes(&three_batches()) {
+        for (size, mut pieces) in in_all_sizes(&three_batches()) {
             assert_eq!(pieces.whole_batches(9, NO_LIMIT).unwrap(), (two_batches, 8), "pieces of {size}");
         }
     }
