@@ -73,14 +73,14 @@ impl FromStr for HostPort {
 }
 
 impl From<Endpoint> for HostPort {
-    fn from(Endpoint { host, port }: Endpoint) -> HostPort {
+    fn from(Endpoint { host, port, .. }: Endpoint) -> HostPort {
         HostPort { host, port }
     }
 }
 
 impl From<HostPort> for Endpoint {
     fn from(HostPort { host, port }: HostPort) -> Endpoint {
-        Endpoint { host, port }
+        Endpoint::new(host, port)
     }
 }
 

@@ -318,7 +318,7 @@ impl Broker {
         let (replicas, previous_epoch) = Replicas::open(&runtime, store.clone(), outbox)?;
         let link = ControllerLink::new(runtime.clone(), listeners.voter(runtime.node()));
         let (registration, signals) =
-            Registration::new(listeners.endpoints(), listeners.inter_broker.clone(), previous_epoch);
+            Registration::new(listeners.endpoints(&runtime.config), listeners.inter_broker.clone(), previous_epoch);
         let metadata = Metadata::new(replicas, store.clone(), link, registration);
         let replication = Arc::new(Replication::new(metadata.clone()));
         let groups = Groups::new(metadata.clone());

@@ -32,7 +32,7 @@ impl TestBroker {
         let founded = broker.controller.found("test".to_owned());
         broker.apply(founded);
         for id in 1..=3 {
-            let endpoint = Endpoint { host: "localhost".into(), port: 9090 + id as u16 };
+            let endpoint = Endpoint::new("localhost".into(), 9090 + id as u16);
             let registration = Registration {
                 cluster: String::new(),
                 broker: id,

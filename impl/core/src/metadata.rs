@@ -19,6 +19,24 @@ pub struct Endpoint {
     pub host: String,
     /// The port.
     pub port: u16,
+    /// Kafka's id of the listener's `SecurityProtocol`. Only a broker's registration has one, and the records of older
+    /// releases say PLAINTEXT for every listener. So nodes connect by their own `listener.security.protocol.map`.
+    #[serde(default, skip_serializing_if = "is_plaintext")]
+    pub security_protocol: i16,
+}
+
+/// The id of `SecurityProtocol.PLAINTEXT`.
+const PLAINTEXT: i16 = 0;
+
+fn is_plaintext(security_protocol: &i16) -> bool {
+    *security_protocol == PLAINTEXT
+}
+
+impl Endpoint {
+    /// An address whose protocol is PLAINTEXT, or is not recorded, like a voter's.
+    pub fn new(host: String, port: u16) -> Endpoint {
+        Endpoint { host, port, security_protocol: PLAINTEXT }
+    }
 }
 
 /// A record of `__cluster_metadata`. Its offset in that log defines broker epochs and orders all metadata.
@@ -350,9 +368,11 @@ pub(crate) mod tests {
             },
         );
         prop_oneof![
-            any::<(NodeId, u128, BTreeMap<String, (String, u16)>, Option<String>)>().prop_map(
+            any::<(NodeId, u128, BTreeMap<String, (String, u16, i16)>, Option<String>)>().prop_map(
                 |(broker, incarnation, listeners, rack)| {
-                    let listeners = listeners.into_iter().map(|(name, (host, port))| (name, Endpoint { host, port }));
+                    let listeners = listeners.into_iter().map(|(name, (host, port, security_protocol))| {
+                        (name, Endpoint { host, port, security_protocol })
+                    });
                     MetadataRecord::RegisterBroker { broker, incarnation, listeners: listeners.collect(), rack }
                 }
             ),
@@ -404,7 +424,7 @@ pub(crate) mod tests {
     fn registrations_with_one_listener_and_no_rack_can_be_read() {
         let id = TopicId(7).to_string();
         let text = format!(r#"{{"type":"register-broker","broker":1,"incarnation":"{id}","host":"h","port":9}}"#);
-        let listeners = [("PLAINTEXT".to_owned(), Endpoint { host: "h".into(), port: 9 })].into_map();
+        let listeners = [("PLAINTEXT".to_owned(), Endpoint::new("h".into(), 9))].into_map();
         let record = MetadataRecord::RegisterBroker { broker: 1, incarnation: 7, listeners, rack: None };
         assert_eq!(MetadataRecord::decode(text.as_bytes()), Ok(record));
     }

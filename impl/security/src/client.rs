@@ -37,6 +37,16 @@ impl Protocol {
             (true, true) => "SASL_SSL",
         }
     }
+
+    /// Kafka's id for it in requests and records.
+    pub fn id(self) -> i16 {
+        match (self.sasl, self.tls) {
+            (false, false) => 0,
+            (false, true) => 1,
+            (true, false) => 2,
+            (true, true) => 3,
+        }
+    }
 }
 
 impl std::str::FromStr for Protocol {

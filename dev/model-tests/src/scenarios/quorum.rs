@@ -84,7 +84,7 @@ impl Call {
 }
 
 pub(crate) fn endpoint(id: NodeId) -> Endpoint {
-    Endpoint { host: "controller".into(), port: id as u16 }
+    Endpoint::new("controller".into(), id as u16)
 }
 
 pub(crate) fn endpoints(id: NodeId) -> Endpoints {

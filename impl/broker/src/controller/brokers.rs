@@ -25,7 +25,10 @@ impl ControllerNode {
             return response;
         }
         let endpoint = |l: &messages::broker_registration_request::Listener| {
-            (l.name.to_string(), Endpoint { host: l.host.to_string(), port: l.port })
+            (
+                l.name.to_string(),
+                Endpoint { host: l.host.to_string(), port: l.port, security_protocol: l.security_protocol },
+            )
         };
         let registration = Registration {
             cluster: request.cluster_id.to_string(),

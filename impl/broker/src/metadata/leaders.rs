@@ -43,7 +43,7 @@ impl Leaders {
         }
         let image = metadata.image.read();
         let endpoint = |id: &NodeId| {
-            let Endpoint { host, port } = live_endpoint(&image, *id, listener)?.into_owned();
+            let Endpoint { host, port, .. } = live_endpoint(&image, *id, listener)?.into_owned();
             let rack = image.broker(*id).and_then(|b| b.rack.clone());
             Some(NodeEndpoint { node_id: *id, host, port: port.into(), rack })
         };

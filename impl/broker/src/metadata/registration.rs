@@ -166,6 +166,7 @@ async fn register(metadata: Arc<Metadata>, incarnation: Uuid) {
         let mut listener = Listener::default();
         listener.name = StrBytes::from(name.clone());
         (listener.host, listener.port) = (StrBytes::from(endpoint.host.clone()), endpoint.port);
+        listener.security_protocol = endpoint.security_protocol;
         listener
     };
     let mut body = BrokerRegistrationRequest::default();

@@ -66,8 +66,12 @@ impl OpenListeners {
     }
 
     /// The endpoints that this broker advertises to others.
-    pub(crate) fn endpoints(&self) -> Endpoints {
-        endpoints(&self.broker)
+    pub(crate) fn endpoints(&self, config: &Config) -> Endpoints {
+        let mut endpoints = endpoints(&self.broker);
+        for (name, endpoint) in &mut endpoints {
+            endpoint.security_protocol = config.protocol_of(name).id();
+        }
+        endpoints
     }
 
     /// The endpoints at which other nodes reach the controller, if this node is one.
@@ -85,7 +89,7 @@ impl OpenListeners {
             let unnamed = unnamed.map(|at| HostPort { host: String::new(), ..at });
             if let Some(published) = named(&config.advertised).or(listed.filter(|_| is_first).cloned()).or(unnamed) {
                 let port = if published.port == 0 { endpoint.port } else { published.port };
-                *endpoint = Endpoint { host: advertised_address(&published).host, port };
+                *endpoint = Endpoint::new(advertised_address(&published).host, port);
             }
         }
         endpoints

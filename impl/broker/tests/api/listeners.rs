@@ -12,7 +12,8 @@ use bellwether_wire::messages::describe_cluster_response::DescribeClusterBroker;
 use bellwether_wire::messages::{
     ApiKey, ApiVersionsRequest, BrokerHeartbeatRequest, DescribeClusterRequest, FindCoordinatorRequest, MetadataRequest,
 };
-use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
+use bellwether_wire::metadata::KafkaRecord;
+use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, batch};
 
 use crate::common::{Client, config, connect_raw, start, values};
 
@@ -54,6 +55,36 @@ async fn clients_cannot_send_requests_to_the_controller() {
     let _ = controller.0.call(12, &RequestKind::from(MetadataRequest::default())).await;
     assert!(controller.is_closed().await, "the controller's listener rejects clients");
     cluster.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_broker_registers_the_security_protocol_of_each_listener() {
+    let dir = tempfile::tempdir().unwrap();
+    let mut config = Config { log_dir: Some(dir.path().to_owned()), ..config() };
+    for (name, value) in [
+        ("listeners", "PLAINTEXT://127.0.0.1:0,OUTSIDE://127.0.0.1:0"),
+        ("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,OUTSIDE:SASL_PLAINTEXT"),
+        ("sasl.enabled.mechanisms", "SCRAM-SHA-256"),
+        (
+            "listener.name.outside.scram-sha-256.sasl.jaas.config",
+            "org.apache.kafka.common.security.scram.ScramLoginModule required;",
+        ),
+    ] {
+        config.set(name, value).unwrap();
+    }
+    start(1, &config).await.shutdown().await;
+
+    let segment = std::fs::read(dir.path().join("__cluster_metadata-0/00000000000000000000.log")).unwrap();
+    let batches = batch::split_fetched(&segment.into()).unwrap();
+    let records = batches.iter().flat_map(|batch| batch::records(batch).unwrap());
+    let mut protocols = Vec::new();
+    for value in records.filter_map(|record| record.value) {
+        if let Ok(KafkaRecord::RegisterBroker(broker)) = KafkaRecord::decode(&value) {
+            protocols.extend(broker.end_points.into_iter().map(|endpoint| (endpoint.name, endpoint.security_protocol)));
+        }
+    }
+    let (plaintext, sasl_plaintext) = (0, 2);
+    assert_eq!(protocols, [("OUTSIDE".to_owned(), sasl_plaintext), ("PLAINTEXT".to_owned(), plaintext)]);
 }
 
 /// The brokers' endpoints, as returned by Metadata and DescribeCluster.

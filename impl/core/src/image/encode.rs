@@ -29,9 +29,6 @@ pub(super) const SET: i8 = 1;
 pub(super) const KEEP: i8 = 0;
 pub(super) const CLEAR: i8 = -1;
 
-/// `SecurityProtocol.PLAINTEXT`. Nothing reads the protocol of an endpoint. deviation[security.endpoint-protocol]
-const PLAINTEXT: i16 = 0;
-
 type Changes = BTreeMap<String, Option<String>>;
 
 /// The same change as records of at most one configuration each.
@@ -192,7 +189,7 @@ pub(super) fn registration(broker_id: NodeId, broker: &Broker) -> KafkaRecord {
         name: name.clone(),
         host: address.host.clone(),
         port: address.port,
-        security_protocol: PLAINTEXT,
+        security_protocol: address.security_protocol,
     });
     let features = FEATURES.iter().filter(|feature| feature.levels.1 > 0).map(|feature| BrokerFeature {
         name: feature.name.to_owned(),

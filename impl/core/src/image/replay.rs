@@ -59,7 +59,10 @@ impl MetadataImage {
         record: RegisterBrokerRecord,
         touched: &mut MetadataChanges,
     ) -> ReplayResult<()> {
-        let listeners = record.end_points.into_iter().map(|e| (e.name, Endpoint { host: e.host, port: e.port }));
+        let listeners = record
+            .end_points
+            .into_iter()
+            .map(|e| (e.name, Endpoint { host: e.host, port: e.port, security_protocol: e.security_protocol }));
         let registration = MetadataRecord::RegisterBroker {
             broker: record.broker_id,
             incarnation: record.incarnation_id.as_u128(),

@@ -20,7 +20,7 @@ impl FromIterator<(ReplicaKey, Endpoints)> for Voters {
 impl From<Vec<VoterRecord>> for Voters {
     fn from(records: Vec<VoterRecord>) -> Voters {
         let voter = |VoterRecord { id, directory, listeners }| {
-            let endpoints = listeners.into_iter().map(|(name, host, port)| (name, Endpoint { host, port }));
+            let endpoints = listeners.into_iter().map(|(name, host, port)| (name, Endpoint::new(host, port)));
             (ReplicaKey { id, directory }, endpoints.into_map())
         };
         records.into_iter().map(voter).collect()

@@ -27,10 +27,7 @@ macro_rules! listeners {
 /// The reverse of `listeners!`.
 macro_rules! endpoints {
     ($listeners:expr) => {
-        $listeners
-            .iter()
-            .map(|l| (l.name.to_ascii_uppercase(), Endpoint { host: l.host.to_string(), port: l.port }))
-            .into_map()
+        $listeners.iter().map(|l| (l.name.to_ascii_uppercase(), Endpoint::new(l.host.to_string(), l.port))).into_map()
     };
 }
 

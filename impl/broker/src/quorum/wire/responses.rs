@@ -182,7 +182,7 @@ fn refusal(code: i16) -> String {
 }
 
 fn endpoint(host: &str, port: impl TryInto<u16>) -> Option<Endpoint> {
-    Some(Endpoint { host: host.to_owned(), port: port.try_into().ok()? })
+    Some(Endpoint::new(host.to_owned(), port.try_into().ok()?))
 }
 
 fn fetched(partition: &fetch_response::PartitionData) -> QuorumReply {

@@ -31,7 +31,7 @@ fn key(id: NodeId) -> ReplicaKey {
 
 /// A node's port is its id.
 fn endpoints(id: NodeId) -> Endpoints {
-    [("CONTROLLER".to_owned(), Endpoint { host: "node".into(), port: id as u16 })].into()
+    [("CONTROLLER".to_owned(), Endpoint::new("node".into(), id as u16))].into()
 }
 
 /// A request for a vote, from a candidate whose log ends at `log`.
