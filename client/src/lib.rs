@@ -69,6 +69,7 @@ pub mod topic_consumer;
 pub mod topic_producer;
 mod topics;
 mod transactional;
+mod tries;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -78,7 +79,7 @@ use std::time::Duration;
 
 use bellwether_env::random::HashMap;
 use bellwether_env::task::Boxed;
-use bellwether_env::time::{self, Instant};
+use bellwether_env::time;
 pub use bellwether_wire::ResponseError;
 use bellwether_wire::messages::{InitProducerIdRequest, MetadataRequest, MetadataResponse, ProducerId};
 use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, Uuid, WireError};
@@ -103,6 +104,7 @@ pub use retries::admin_retries;
 pub use routing::{CONTROLLERS, KafkaError, To, Warn};
 pub use transactional::{Request, Route};
 pub use transactional::{TransactionProtocol, TransactionalProducer};
+pub use tries::Tries;
 
 /// The timestamp for the end of the log in [`Client::list_offset`]: the high watermark.
 pub const LATEST: i64 = -1;
@@ -494,7 +496,7 @@ impl Client {
 
     /// Starts a series of attempts that ends when the retry timeout expires.
     fn tries(&self) -> Tries {
-        Tries { deadline: time::now() + self.0.config.retry_timeout, backoff: self.0.config.backoff }
+        Tries::new(self.0.config.retry_timeout, self.0.config.backoff)
     }
 
     fn call<'a>(&'a self, address: &'a str, body: RequestKind) -> Boxed<'a, Result<ResponseKind, ClientError>> {
@@ -534,26 +536,6 @@ struct Leader {
     epoch: i32,
     /// The id of the topic in the metadata; all zeros if the cluster does not report it.
     topic_id: Uuid,
-}
-
-/// A series of attempts at one operation.
-struct Tries {
-    deadline: Instant,
-    backoff: Duration,
-}
-
-impl Tries {
-    /// Returns the outcome if it is final: a success, a permanent error, or any error after the deadline. Otherwise
-    /// waits for the backoff, and returns None.
-    async fn last<T>(&self, tried: Result<T, ClientError>) -> Option<Result<T, ClientError>> {
-        match tried {
-            Err(error) if error.is_retriable() && time::now() < self.deadline => {
-                time::sleep(self.backoff).await;
-                None
-            }
-            outcome => Some(outcome),
-        }
-    }
 }
 
 /// The versions of each API that the client's own calls use, first and last. Their requests carry both the topic's name and its id,

@@ -4,8 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use bellwether_client::{Client, ClientError, ResponseError, Topic, TransactionProtocol};
-use bellwether_env::time;
+use bellwether_client::{Client, ClientError, ResponseError, Topic, TransactionProtocol, Tries};
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
 use bellwether_wire::messages::{MetadataRequest, TopicName};
@@ -175,13 +174,7 @@ impl Target {
         &self,
         attempt: impl Fn() -> F,
     ) -> Result<T, ClientError> {
-        let deadline = time::now() + self.timeout();
-        loop {
-            match attempt().await {
-                Err(error) if error.is_retriable() && time::now() < deadline => time::sleep(PAUSE).await,
-                outcome => return outcome,
-            }
-        }
+        Tries::new(self.timeout(), PAUSE).repeat(ClientError::is_retriable, attempt).await
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use bellwether_client::{Client, ClientError, ResponseError};
+use bellwether_client::{Client, ClientError, ResponseError, Tries};
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bellwether_trace::ReplicaKey;
@@ -127,13 +127,5 @@ where
     let may_pass = |error: &ClientError| {
         error.is_retriable() || matches!(error.broker_error(), Some(InvalidUpdateVersion | InvalidReplicationFactor))
     };
-    let begun = time::now();
-    loop {
-        match command().await {
-            Err(error) if may_pass(&error) && begun.elapsed() < client.config().retry_timeout => {
-                time::sleep(BACKOFF).await
-            }
-            outcome => return outcome,
-        }
-    }
+    Tries::new(client.config().retry_timeout, BACKOFF).repeat(may_pass, command).await
 }
