@@ -191,8 +191,8 @@ impl Member {
     }
 
     /// Leaves the group, and retries until `timeout` expires. If the request never succeeds, the group may have to wait
-    /// for the member's session to expire. In the classic protocol static members do not leave: their place is kept until
-    /// the session ends (KIP-345).
+    /// for the member's session to expire. In the classic protocol static members do not leave: their place is kept
+    /// until the session ends (KIP-345).
     pub async fn leave(mut self, timeout: Duration) -> Result<(), ClientError> {
         let tries = self.client.with_retry_timeout(timeout).tries();
         loop {

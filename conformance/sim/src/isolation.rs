@@ -47,8 +47,8 @@ enum Peers {
     Controllers,
 }
 
-/// Adds isolations to half of all simulations, mostly of the leaders of `topics`. The others keep their throughput, which
-/// races need. Isolations have their own random numbers and the last part numbers, so no other number changes.
+/// Adds isolations to half of all simulations, mostly of the leaders of `topics`. The others keep their throughput,
+/// which races need. Isolations have their own random numbers and the last part numbers, so no other number changes.
 pub(crate) fn with_isolations(mut simulation: Simulation, topics: &[&'static str]) -> Simulation {
     let mut rng = Rng::new(simulation.seed ^ 0x489);
     if rng.below(2) == 0 {

@@ -5,8 +5,8 @@ use std::ops::ControlFlow;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
-/// Calls `work` for each item, and passes the item and its result to `take`. No further item is begun once `take` breaks,
-/// or `stop` is true.
+/// Calls `work` for each item, and passes the item and its result to `take`. No further item is begun once `take`
+/// breaks, or `stop` is true.
 pub(crate) fn in_order<T: Copy + Send + Sync, R: Send>(
     items: &[T],
     threads: usize,

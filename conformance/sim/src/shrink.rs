@@ -117,9 +117,9 @@ impl<F: Fn(&Simulation) -> RunResult + Sync> Search<'_, F> {
 
     /// Tries to leave out all of these parts, then halves of them, then quarters, and finally single parts.
     ///
-    /// Each chunk size gets about `tries` attempts. They are divided among the chunks, and each attempt
-    /// at a chunk has another timing. A size with more chunks than `tries` is left to a later round, because removing a
-    /// small chunk hides a rare race almost as often as removing a large chunk.
+    /// Each chunk size gets about `tries` attempts. They are divided among the chunks, and each attempt at a chunk has
+    /// another timing. A size with more chunks than `tries` is left to a later round, because removing a small chunk
+    /// hides a rare race almost as often as removing a large chunk.
     fn leave_out(&mut self, parts: fn(&Simulation) -> Vec<usize>, tries: usize) {
         let mut size = parts(&self.simulation).len();
         while size > 0 && !self.is_over() {

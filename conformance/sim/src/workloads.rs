@@ -65,8 +65,7 @@ impl Simulation {
     }
 }
 
-/// A simulation of at least the default duration. A shorter one is cut from it, so that its parts keep their
-/// numbers.
+/// A simulation of at least the default duration. A shorter one is cut from it, so that its parts keep their numbers.
 fn whole_simulation(seed: u64, size: Size) -> Simulation {
     Simulation::basic(seed, Size { lasts_ms: size.lasts_ms.max(USUAL_MS), ..size })
 }

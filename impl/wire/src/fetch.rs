@@ -96,8 +96,8 @@ pub struct NodeEndpoint {
 /// Encodes a fetch response as pieces to write one after another; the first begins with the length prefix. Fails if the
 /// version is not served, or a name or the frame is too long.
 ///
-/// The caller may send some of the records itself. Then `gaps` has, for each partition with records, the number of further
-/// bytes that the caller sends after them. Each gap that is not 0 appears as an empty piece.
+/// The caller may send some of the records itself. Then `gaps` has, for each partition with records, the number of
+/// further bytes that the caller sends after them. Each gap that is not 0 appears as an empty piece.
 pub fn encode_fetch(
     version: i16,
     correlation_id: i32,
