@@ -1,6 +1,10 @@
 #!/usr/bin/env python3
-"""Replaces the binary in the packages' tests. Unlike the broker, it floods its log and violates a guarantee."""
+"""Replaces the binary in the packages' tests. Unlike the broker, it floods its log and violates a guarantee.
 
+With `--version-field=TEXT`, its ready line has TEXT in place of its version.
+"""
+
+import argparse
 import json
 import signal
 import sys
@@ -9,12 +13,14 @@ from http.server import BaseHTTPRequestHandler
 from socketserver import TCPServer
 from typing import TextIO
 
+VERSION = "0.2.0"
+
 VERDICT = {
     "ok": False,
     "complete": True,
     "events": 7,
     "violations": [{"id": "acked-durable", "why": 'record "é" was lost'}],
-    "not_promised": [{"topic": "orders", "id": "acked-durable", "why": "one replica"}],
+    "not_guaranteed": [{"topic": "orders", "id": "acked-durable", "why": "one replica"}],
     "lost": [{"topic": "orders", "partition": 0, "records": 3}],
     "summary": "1 violation",
     "timeline": [],
@@ -48,6 +54,9 @@ if __name__ == "__main__":
     threading.Thread(target=server.serve_forever, daemon=True).start()
     write(sys.stderr, "noise\n" * 200_000 + "last line")
     address = f"127.0.0.1:{server.server_address[1]}"
-    write(sys.stdout, f"ready bootstrap={address} ms=0 control={address}")
+    parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
+    parser.add_argument("--version-field", default=f"version={VERSION}")
+    options, _ = parser.parse_known_args()
+    write(sys.stdout, f"ready bootstrap={address} ms=0 control={address} {options.version_field}")
     sys.stdin.read()
     write(sys.stderr, "stopped cleanly")

@@ -202,7 +202,7 @@ async fn run_plain(args: &Args, mut setup: Setup, began: Instant) -> anyhow::Res
     let running = setup.start(sink.clone()).await?;
     tokio::select! {
         () = running.ready() => {
-            args.serve.print_ready(&running.bootstrap(), None, began)?;
+            args.serve.print_ready(&running.bootstrap(), None, None, began)?;
             if args.from_env {
                 environment::announce(id);
             }

@@ -97,7 +97,7 @@ async fn start(args: &Args, security: ProxySecurity, began: Instant) -> anyhow::
         Proxy::start_secured(&args.bootstrap, &args.listen, args.advertise.as_deref(), requests.clone(), security)
             .await?;
     let addresses: Vec<_> = proxy.nodes().into_iter().map(|node| node.address).collect();
-    args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;
+    args.serve.print_ready(&addresses.join(","), listener.as_ref(), None, began)?;
     let service = ControlService::new(proxy, requests, Vec::new());
     if let Some(listener) = listener {
         tokio::spawn(service.clone().serve_with_token(listener, args.serve.token()));

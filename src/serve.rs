@@ -28,7 +28,7 @@ pub(crate) struct Options {
     control: Option<HostPort>,
     /// Run as the child of a test, as the packages do: clients and --control get free ports on 127.0.0.1 unless you
     /// set their addresses. Implies --until-stdin-closes. Warnings about the configuration also go to stdout, before
-    /// the ready line.
+    /// the ready line. That line also has `version=…`.
     #[arg(long)]
     pub(crate) embedded: bool,
     /// Also stop when standard input is closed, as it is when the parent process ends.
@@ -167,20 +167,12 @@ impl Options {
         &self,
         bootstrap: &str,
         control: Option<&TcpListener>,
-        began: Instant,
-    ) -> anyhow::Result<()> {
-        self.print_ready_with(bootstrap, control, None, began)
-    }
-
-    /// Like [`Options::print_ready`], with the URL of a Schema Registry.
-    pub(crate) fn print_ready_with(
-        &self,
-        bootstrap: &str,
-        control: Option<&TcpListener>,
         registry: Option<&str>,
         began: Instant,
     ) -> anyhow::Result<()> {
-        let mut end = registry.map(|url| format!(" schema-registry={url}")).unwrap_or_default();
+        // A package refuses a binary of another version.
+        let mut end = if self.embedded { format!(" version={}", env!("CARGO_PKG_VERSION")) } else { String::new() };
+        end.extend(registry.map(|url| format!(" schema-registry={url}")));
         end.extend(self.own_token.iter().map(|token| format!(" token={token}")));
         let (ms, control) = (began.elapsed().as_millis() as u64, control.map(TcpListener::local_addr).transpose()?);
         let line = match (self.format, control) {

@@ -13,6 +13,8 @@ import (
 	"time"
 )
 
+const version = "0.2.0"
+
 const (
 	startTimeout = time.Minute
 	stopTimeout  = 10 * time.Second
@@ -24,6 +26,8 @@ const (
 
 var readyLine = regexp.MustCompile(
 	`^ready bootstrap=(\S+) .*control=(\S+)(?:.* schema-registry=(\S+))?(?:.* token=(\S+))?`)
+
+var versionField = regexp.MustCompile(` version=(\S+)`)
 
 // child is a broker that ends when its standard input closes, and therefore with this process.
 type child struct {
@@ -78,12 +82,29 @@ func startChild(ctx context.Context, binary string, args []string) (*child, erro
 		c.stop()
 		return nil, fmt.Errorf("%s did not become ready:\n%s", binary, &c.log)
 	}
+	if err := checkVersion(binary, lines.Text()); err != nil {
+		c.stop()
+		return nil, err
+	}
 	c.address, c.control, c.registryURL = ready[1], ready[2], ready[3]
 	// A proxy with credentials makes up a token, unless it has inherited one.
 	if ready[4] != "" {
 		c.token = ready[4]
 	}
 	return c, nil
+}
+
+// checkVersion refuses a binary of another version, whose responses may lack fields that this module reads.
+func checkVersion(binary, line string) error {
+	actual := "an older build"
+	if field := versionField.FindStringSubmatch(line); field != nil {
+		if field[1] == version {
+			return nil
+		}
+		actual = "version " + field[1]
+	}
+	return fmt.Errorf("this package needs bellwether %s, but %s is %s; BELLWETHER_BINARY names another",
+		version, binary, actual)
 }
 
 func (c *child) running() bool {

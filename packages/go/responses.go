@@ -12,13 +12,13 @@ type Injected struct {
 
 // Verdict says whether the broker kept its guarantees. An incomplete check is never OK.
 type Verdict struct {
-	OK          bool      `json:"ok"`
-	Complete    bool      `json:"complete"`
-	Events      int       `json:"events"`
-	Violations  []Finding `json:"violations"`
-	NotPromised []Finding `json:"not_promised"`
-	Lost        []Loss    `json:"lost"`
-	Summary     string    `json:"summary"`
+	OK            bool      `json:"ok"`
+	Complete      bool      `json:"complete"`
+	Events        int       `json:"events"`
+	Violations    []Finding `json:"violations"`
+	NotGuaranteed []Finding `json:"not_guaranteed"`
+	Lost          []Loss    `json:"lost"`
+	Summary       string    `json:"summary"`
 	// Application is what went wrong for the clients. It leaves the verdict OK.
 	Application []Problem `json:"application"`
 }
@@ -33,11 +33,6 @@ type Problem struct {
 	Key       string `json:"key"`
 	Why       string `json:"why"`
 }
-
-// Mishap is the released name of [Problem].
-//
-// Deprecated: renamed to Problem.
-type Mishap = Problem
 
 // ACL is an ACL that a principal has needed.
 type ACL struct {

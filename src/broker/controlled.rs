@@ -48,7 +48,7 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
         drop(held);
         let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
         let (url, registry) = registry.map(|listener| door.clone().schema_registry(listener)).transpose()?.unzip();
-        args.serve.print_ready_with(&addresses.join(","), listener.as_ref(), url.as_deref(), began)?;
+        args.serve.print_ready(&addresses.join(","), listener.as_ref(), url.as_deref(), began)?;
         if args.from_env {
             crate::environment::announce(config.node_id);
         }

@@ -204,8 +204,10 @@ pub(super) fn verdict(verdict: &Value) -> Vec<String> {
     let is_good_news = verdict["ok"] == true && lost.is_empty() && items(&verdict["unchecked"]).next().is_none();
     let mut lines =
         if is_good_news { [findings(verdict), summary].concat() } else { [summary, lost, findings(verdict)].concat() };
-    // A broker of an earlier release has only this name for `not_guaranteed`.
-    for guarantee in items(&verdict["not_promised"]) {
+    if !verdict["not_guaranteed"].is_array() {
+        lines.push("this broker is of another version, and does not list the guarantees that do not apply".into());
+    }
+    for guarantee in items(&verdict["not_guaranteed"]) {
         let [topic, id, why] = cells(guarantee, ["topic", "id", "why"]);
         lines.push(format!("not guaranteed for {topic}: {id}: {why}"));
     }

@@ -19,15 +19,12 @@ pub(super) fn of(findings: &OracleResult, flushed: &BTreeSet<String>) -> Value {
     let lost = interim.partitions.iter().flat_map(|p| {
         p.lost.iter().map(|(acks, n)| json!({ "topic": p.topic, "partition": p.partition, "acks": acks, "records": n }))
     });
-    let not_guaranteed = not_guaranteed(&interim.partitions, flushed);
     json!({
         "ok": interim.rejected_at.is_none() && incomplete.is_none(),
         "complete": incomplete.is_none(),
         "events": events,
         "violations": Vec::from_iter(violations),
-        "not_guaranteed": not_guaranteed,
-        // The released name of the same field.
-        "not_promised": not_guaranteed,
+        "not_guaranteed": not_guaranteed(&interim.partitions, flushed),
         "lost": Vec::from_iter(lost),
         "unchecked": interim.unchecked,
         "summary": summary(findings),

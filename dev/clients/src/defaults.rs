@@ -120,7 +120,7 @@ fn observe(program: &Path, mut command: Command) -> anyhow::Result<(Behaviour, b
     let output = command.arg(broker.address()).output().with_context(|| format!("{command:?}"))?;
     let errors = || format!("no record arrived: {}", String::from_utf8_lossy(&output.stderr));
     let records = broker.records(TOPIC, 1, Duration::from_secs(30)).with_context(errors)?;
-    let limits = broker.verdict()?.not_promised;
+    let limits = broker.verdict()?.not_guaranteed;
     let says = |text: &str| limits.iter().any(|limit| limit.why.contains(text));
     let acks = ["0", "1"].into_iter().find(|acks| says(&format!("used acks={acks}"))).unwrap_or("all");
     let is_idempotent = broker.requests()?.iter().any(|request| request["api"] == "InitProducerId");

@@ -151,7 +151,7 @@ fn run(root: &Path, scratch: &Path, options: &Options) -> Result<bool, String> {
     Ok(ok)
 }
 
-/// The manual installs files by patterns such as `bellwether-*.whl`, which must not match those of an earlier version.
+/// The manual installs files by patterns such as `bellwether-*.tgz`, which must not match those of an earlier version.
 fn remove_other_versions(folder: &Path) -> Result<(), String> {
     let names = archive::names_in(folder)?;
     for (start, end) in names.iter().filter_map(|name| name.split_once(VERSION)) {
@@ -288,14 +288,30 @@ mod tests {
         }
     }
 
+    /// From git, only the crate and the wheel learn their version from `Cargo.toml`, and Python is slow to look it up.
     #[test]
-    fn each_pattern_in_a_released_manual_matches_one_file() {
+    fn each_package_asks_for_a_binary_of_this_version() {
+        for file in [
+            "go/child.go",
+            "java/src/main/java/bellwether/Child.java",
+            "node/src/child.ts",
+            "python/src/bellwether/_process.py",
+            "stand_in.py",
+        ] {
+            assert!(
+                read(file).contains(&format!(" = \"{VERSION}\"")),
+                "set the version in packages/{file} to {VERSION}"
+            );
+        }
+    }
+
+    #[test]
+    fn each_pattern_in_the_manual_matches_one_file() {
         let file = tempfile::NamedTempFile::new().unwrap();
         fs::write(&file, [&b"\x7fELF\x02\x01"[..], &[0; 12], &[62], &[0; 45]].concat()).unwrap();
         let binary = Binary::read(file.path()).unwrap();
-        let mut names = Vec::from(PACKAGES.map(|package| (package.file)(&binary)));
-        names.push(python::file(python::RELEASED_NAME, &binary));
-        let patterns = "bellwether-*.whl bellwether-*.tgz bellwether-*-linux-x86_64.jar bellwether-go-*.tar.gz \
+        let names = PACKAGES.map(|package| (package.file)(&binary));
+        let patterns = "bellwether_kafka-*.whl bellwether-*.tgz bellwether-*-linux-x86_64.jar bellwether-go-*.tar.gz \
                         bellwether-testing-*.crate";
         for (start, end) in patterns.split(' ').filter_map(|pattern| pattern.split_once('*')) {
             let matches = names.iter().filter(|name| name.starts_with(start) && name.ends_with(end));

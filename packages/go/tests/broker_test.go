@@ -98,13 +98,20 @@ func TestABadVerdictFailsTheTest(t *testing.T) {
 	t.Run("", func(t *testing.T) {
 		test.TB = t
 		kafka = bw.New(&test, bw.Options{Binary: os.Getenv("STAND_IN"), Verify: true})
-		equal(t, kafka.For(&test).Verdict().NotPromised[0].Topic, "orders")
+		equal(t, kafka.For(&test).Verdict().NotGuaranteed[0].Topic, "orders")
 		equal(t, kafka.Verdict().Lost[0].Records, 3)
 	})
 	// Once at the reset, and once at the stop.
 	equal(t, strings.Count(test.failures, `"é" was lost`), 2)
 	contains(t, kafka.Log(), "last line")
 	contains(t, kafka.Log(), "stopped cleanly")
+}
+
+func TestABinaryOfAnotherVersionIsRefused(t *testing.T) {
+	for field, text := range map[string]string{"version=0.1.0": "is version 0.1.0;", "": "is an older build;"} {
+		_, err := bw.Start(t.Context(), bw.Options{Binary: os.Getenv("STAND_IN"), Args: []string{"--version-field=" + field}})
+		contains(t, err, text)
+	}
 }
 
 func TestTheUsersAddressesWin(t *testing.T) {

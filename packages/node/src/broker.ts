@@ -203,13 +203,11 @@ export class Broker {
 
   /** Judges the time since the start or the last reset. Needs `verify`. */
   async verdict(): Promise<Verdict> {
-    type Renamed = ShownProblems & { not_promised: Verdict["notPromised"]; not_guaranteed?: unknown };
-    type Reply = Omit<Verdict, "notPromised" | "application"> & Warned & Renamed;
-    const { not_promised: notPromised, ...rest } = await this.#call<Reply>("GET", "/verdict");
-    // The broker sends the same list under two names.
-    delete rest.not_guaranteed;
+    type Renamed = ShownProblems & { not_guaranteed: Verdict["notGuaranteed"] };
+    type Reply = Omit<Verdict, "notGuaranteed" | "application"> & Warned & Renamed;
+    const { not_guaranteed: notGuaranteed, ...rest } = await this.#call<Reply>("GET", "/verdict");
     this.#warn(rest);
-    return { ...rest, notPromised, application: parseProblems(rest) };
+    return { ...rest, notGuaranteed, application: parseProblems(rest) };
   }
 
   /** Returns the last 64 KiB of the broker's log. */

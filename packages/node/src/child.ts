@@ -10,6 +10,7 @@ import { findBinary, NO_BINARY } from "./binary.js";
 import { controlToken } from "./control.js";
 import { StartError, warn } from "./errors.js";
 
+const VERSION = "0.2.0";
 const START_MS = 60_000;
 const STOP_MS = 10_000;
 const LOG_BYTES = 64 * 1024;
@@ -65,14 +66,17 @@ export class Child {
     this.schemaRegistryUrl = /^ready .* schema-registry=(\S+)/m.exec(output)?.[1];
     // A proxy with credentials makes up a token, unless it has inherited one.
     this.token = /^ready .* token=(\S+)/m.exec(output)?.[1] ?? this.token;
+    const version = /^ready .* version=(\S+)/m.exec(output)?.[1];
     const { pid, stdout } = this.#process;
     stdout?.destroy();
-    if (address && control && pid) {
+    // The responses of another version may lack fields that this package reads.
+    if (address && control && pid && version === VERSION) {
       this.#process.unref();
       return { address, control, pid };
     }
     await this.stop();
     if (this.#spawnError) throw this.#cannotRun(this.#spawnError);
+    if (address && control) throw this.#wrongVersion(version);
     throw new StartError(`${this.#binary} did not become ready:\n${this.log()}`);
   }
 
@@ -93,6 +97,13 @@ export class Child {
 
   #cannotRun({ message }: Error): StartError {
     return new StartError(`cannot run ${this.#binary}: ${message}; BELLWETHER_BINARY names another`);
+  }
+
+  #wrongVersion(version: string | undefined): StartError {
+    const actual = version ? `version ${version}` : "an older build";
+    return new StartError(
+      `this package needs bellwether ${VERSION}, but ${this.#binary} is ${actual}; BELLWETHER_BINARY names another`,
+    );
   }
 
   /** The output up to the first line that is not a warning. */

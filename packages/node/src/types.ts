@@ -136,16 +136,13 @@ export interface Problem {
   why: string;
 }
 
-/** @deprecated Renamed to `Problem`. */
-export type Mishap = Problem;
-
 /** Whether the broker kept its guarantees. An incomplete check is never `ok`. */
 export interface Verdict {
   ok: boolean;
   complete: boolean;
   events: number;
   violations: { id: string | null; why: string }[];
-  notPromised: { topic: string; id: string; why: string }[];
+  notGuaranteed: { topic: string; id: string; why: string }[];
   /** Acknowledged records that a partition's leader lacks. */
   lost: { topic: string; partition: number; records: number }[];
   summary: string;

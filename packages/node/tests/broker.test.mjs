@@ -85,11 +85,17 @@ test("a bad verdict fails reset and stop", async (t) => {
   t.after(() => (env.BELLWETHER_BINARY = usual));
   const kafka = await start({ verify: true });
   assert.ok(kafka.log().endsWith("last line\n"));
-  assert.equal((await kafka.verdict()).notPromised[0]?.topic, "orders");
+  assert.equal((await kafka.verdict()).notGuaranteed[0]?.topic, "orders");
   await assert.rejects(kafka.reset(), { name: "VerdictError", message: /"é" was lost/ });
   await assert.rejects(kafka.stop(), { name: "VerdictError" });
   await assert.rejects(kafka.state(), /has stopped/);
   assert.ok(kafka.log().endsWith("stopped cleanly\n"));
+});
+
+test("a binary of another version is refused", async () => {
+  const binary = env.STAND_IN ?? "";
+  await assert.rejects(start({ binary, args: ["--version-field=version=0.1.0"] }), /needs .* is version 0\.1\.0;/);
+  await assert.rejects(start({ binary, args: ["--version-field="] }), /needs .* is an older build;/);
 });
 
 test("the user's addresses win", async () => {

@@ -73,13 +73,19 @@ def test_a_failed_start_says_why(tmp_path: Path) -> None:
 def test_a_bad_verdict_fails_reset_and_stop() -> None:
     kafka = bellwether.start(binary=os.environ["STAND_IN"], verify=True)
     assert kafka.log().endswith("last line\n")
-    assert kafka.verdict().not_promised[0].topic == "orders"
+    assert kafka.verdict().not_guaranteed[0].topic == "orders"
     assert kafka.verdict().lost == [bellwether.Loss("orders", 0, 3)]
     for call in (kafka.reset, kafka.stop):
         with pytest.raises(bellwether.VerdictError, match='"é" was lost'):
             call()
     assert not kafka.running
     assert kafka.log().endswith("stopped cleanly\n")
+
+
+@pytest.mark.parametrize(("field", "actual"), [("version=0.1.0", "version 0.1.0"), ("", "an older build")])
+def test_a_binary_of_another_version_is_refused(field: str, actual: str) -> None:
+    with pytest.raises(bellwether.StartError, match=f"this package needs bellwether .* is {actual};"):
+        bellwether.start(binary=os.environ["STAND_IN"], args=[f"--version-field={field}"])
 
 
 def test_a_start_that_hangs_is_given_up(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

@@ -36,5 +36,4 @@ def test_without_a_control_address_a_point_loads_nothing(monkeypatch: pytest.Mon
 
 def test_all_other_names_load_on_first_use() -> None:
     assert all(callable(getattr(bellwether, name)) and name in dir(bellwether) for name in bellwether.__all__)
-    assert bellwether.Mishap is bellwether.Problem
     assert not hasattr(bellwether, "Process")

@@ -302,7 +302,7 @@ impl Broker {
         response: Result<(u16, String), ureq::Error>,
         read: impl FnOnce(&Value) -> Option<T>,
     ) -> Result<T, Error> {
-        let failed = |why: String| Error::NoAnswer(format!("{method} {path} failed: {why}\n{}", self.log()));
+        let failed = |why: String| Error::NoResponse(format!("{method} {path} failed: {why}\n{}", self.log()));
         let (status, text) = response.map_err(|e| failed(e.to_string()))?;
         if status != 200 {
             self.has_timed_out.fetch_or(status == 504, Ordering::Relaxed);

@@ -11,6 +11,7 @@ use std::{env, thread};
 
 use crate::Error;
 
+const VERSION: &str = env!("CARGO_PKG_VERSION");
 const START_WITHIN: Duration = Duration::from_secs(60);
 const STOP_WITHIN: Duration = Duration::from_secs(10);
 const LOG_BYTES: usize = 64 * 1024;
@@ -69,6 +70,7 @@ impl Child {
             drop(child);
             return Err(Error::Start(format!("{program} did not become ready:\n{}", log.text())));
         }
+        check_version(&program, &field("version="))?;
         Ok(child)
     }
 
@@ -105,6 +107,18 @@ impl Write for Log {
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
     }
+}
+
+/// The responses of another version may lack fields that this crate reads.
+fn check_version(program: &str, version: &str) -> Result<(), Error> {
+    let actual = match version {
+        VERSION => return Ok(()),
+        "" => "an older build".to_owned(),
+        other => format!("version {other}"),
+    };
+    Err(Error::Start(format!(
+        "this package needs bellwether {VERSION}, but {program} is {actual}; BELLWETHER_BINARY names another"
+    )))
 }
 
 /// On macOS, a new pipe can be inherited for a moment. A broker that started just then would keep another's input open.

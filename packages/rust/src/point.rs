@@ -26,6 +26,6 @@ pub fn point(name: &str) -> Result<(), Error> {
     match exchange(&control, control_token()?.as_deref(), "POST", "/points", Some(json!({ "name": name }))) {
         Ok((200, _)) => Ok(()),
         Ok((status, text)) => Err(refusal(status, &text)),
-        Err(e) => Err(Error::NoAnswer(format!("BELLWETHER_CONTROL={control} did not respond to POST /points: {e}"))),
+        Err(e) => Err(Error::NoResponse(format!("BELLWETHER_CONTROL={control} did not respond to POST /points: {e}"))),
     }
 }

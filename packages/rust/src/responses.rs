@@ -11,7 +11,7 @@ pub enum Error {
     /// The broker did not start. The text ends with its log.
     Start(String),
     /// The broker did not respond as it should. The text ends with its log.
-    NoAnswer(String),
+    NoResponse(String),
     /// The broker refused the call.
     Control {
         /// The HTTP status: 504 if a wait timed out.
@@ -56,7 +56,7 @@ pub struct Verdict {
     /// The guarantees that were violated.
     pub violations: Vec<Finding>,
     /// The guarantees that do not apply to this configuration.
-    pub not_promised: Vec<Finding>,
+    pub not_guaranteed: Vec<Finding>,
     /// Lost records. A loss that the configuration allows leaves the verdict ok.
     pub lost: Vec<Loss>,
     /// The verdict in words.
@@ -130,7 +130,7 @@ pub struct Loss {
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Error::Start(message) | Error::NoAnswer(message) | Error::Control { message, .. } => f.write_str(message),
+            Error::Start(message) | Error::NoResponse(message) | Error::Control { message, .. } => f.write_str(message),
             Error::Sweep(report) => f.write_str(report),
             Error::UnknownUser(Some(name)) => write!(f, "the options have no user '{name}'"),
             Error::UnknownUser(None) => f.write_str("the options have no user"),
@@ -167,7 +167,7 @@ pub(crate) fn verdict(json: &Value) -> Option<Verdict> {
         complete: json["complete"].as_bool()?,
         events: json["events"].as_u64()?,
         violations: list(&json["violations"], finding)?,
-        not_promised: list(&json["not_promised"], finding)?,
+        not_guaranteed: list(&json["not_guaranteed"], finding)?,
         lost: list(&json["lost"], loss)?,
         summary: text(&json["summary"])?,
     })

@@ -43,7 +43,6 @@ fn a_verdict_names_the_guarantees_that_do_not_apply() {
     ];
     let verdict = good_verdict(&kafka);
     assert_eq!(each(&verdict["not_guaranteed"], "/topic"), json!(expected.map(|(topic, ..)| topic)));
-    assert_eq!(verdict["not_promised"], verdict["not_guaranteed"], "the released name of the field");
     for (entry, (_, id, words)) in verdict["not_guaranteed"].as_array().unwrap().iter().zip(expected) {
         assert!(entry["id"] == id && entry["why"].as_str().unwrap().contains(words), "{entry}");
     }

@@ -11,13 +11,12 @@ use super::job::{Job, Run as _, copy, read, replace};
 use super::{Binary, Installed, Package, Source, VERSION};
 use crate::dist::at;
 
-pub(super) const PACKAGE: Package = Package { name: "python", file: |binary| file(NAME, binary), build, test };
+pub(super) const PACKAGE: Package = Package { name: "python", file, build, test };
 
 /// The distribution.
 pub(crate) const NAME: &str = "bellwether-kafka";
-/// The released name of the distribution, which is a stranger's on PyPI. `packages` also writes a wheel of this name,
-/// so that `pip install target/dist/bellwether-*.whl` keeps working.
-pub(super) const RELEASED_NAME: &str = "bellwether";
+/// [`NAME`] as the names of files spell it.
+const STEM: &str = "bellwether_kafka";
 
 /// Prints a wheel's RECORD line, without the name, for the file in its argument.
 const RECORD: &str = "import base64, hashlib, sys
@@ -25,16 +24,11 @@ content = open(sys.argv[1], 'rb').read()
 print(f\"sha256={base64.urlsafe_b64encode(hashlib.sha256(content).digest()).decode().rstrip('=')},{len(content)}\")";
 
 fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
-    let (files, folder) = (compile(job, None)?, file.parent().unwrap_or(file));
-    [NAME, RELEASED_NAME].iter().try_for_each(|name| pack(job, &files, name, binary, folder))
+    pack(job, &compile(job, None)?, binary, file.parent().unwrap_or(file))
 }
 
-pub(super) fn file(name: &str, binary: &Binary) -> String {
-    format!("{}-{VERSION}-py3-none-{}.whl", name.replace('-', "_"), binary.wheel_tag)
-}
-
-fn information(name: &str) -> String {
-    format!("{}-{VERSION}.dist-info", name.replace('-', "_"))
+fn file(binary: &Binary) -> String {
+    format!("{STEM}-{VERSION}-py3-none-{}.whl", binary.wheel_tag)
 }
 
 /// Builds a wheel as an install from git does, but with an empty binary. Returns the folder where it is unpacked.
@@ -50,47 +44,36 @@ pub(crate) fn compile(job: &Job, repository: Option<&str>) -> Result<PathBuf, St
     put(&empty, "")?;
     let mut pip = pip(job, "wheel --no-deps")?;
     pip.arg(package).env("BELLWETHER_BINARY", empty).env("BELLWETHER_WHEEL_PLATFORM", "any").run()?;
-    python(job, &format!("-m zipfile -e {}-{VERSION}-py3-none-any.whl ../wheel", NAME.replace('-', "_"))).run()?;
+    python(job, &format!("-m zipfile -e {STEM}-{VERSION}-py3-none-any.whl ../wheel")).run()?;
     let empty = job.folder.join("wheel/bellwether/bin");
     fs::remove_dir_all(&empty).map_err(at(&empty))?;
     Ok(job.folder.join("wheel"))
 }
 
-/// Writes a wheel of this name into the folder, from the compiled files and the binary.
-pub(crate) fn pack(job: &Job, files: &Path, name: &str, binary: &Binary, folder: &Path) -> Result<(), String> {
-    let (built, information) = (information(NAME), information(name));
+/// Writes a wheel into the folder, from the compiled files and the binary.
+pub(crate) fn pack(job: &Job, files: &Path, binary: &Binary, folder: &Path) -> Result<(), String> {
+    let information = format!("{STEM}-{VERSION}.dist-info");
     let digest = |path: &Path| Ok::<_, String>(python(job, "-c").arg(RECORD).arg(path).printed()?.trim().to_owned());
     let mut entries = Entry::read(&files.join("bellwether"), "bellwether")?;
     entries.push(binary.entry("bellwether/bin"));
     let mut record = format!("bellwether/bin/{},{}\n", binary.platform.program(), digest(&binary.path)?);
 
     let tags: Vec<_> = binary.wheel_tag.split('.').map(|tag| format!("Tag: py3-none-{tag}")).collect();
-    let changes = [
-        ("WHEEL", "Tag: py3-none-any".to_owned(), tags.join("\n")),
-        ("METADATA", format!("Name: {NAME}"), format!("Name: {name}")),
-    ];
     let metadata = job.folder.join("metadata");
-    copy(&files.join(&built), &metadata)?;
-    for (file, old, new) in &changes {
-        replace(&metadata.join(file), old, new)?;
-        record += &format!("{information}/{file},{}\n", digest(&metadata.join(file))?);
-    }
-    let stale = [format!("{built}/WHEEL,"), format!("{built}/METADATA,"), "bellwether/bin/".into()];
+    copy(&files.join(&information), &metadata)?;
+    replace(&metadata.join("WHEEL"), "Tag: py3-none-any", &tags.join("\n"))?;
+    record += &format!("{information}/WHEEL,{}\n", digest(&metadata.join("WHEEL"))?);
+    let stale = [format!("{information}/WHEEL,"), "bellwether/bin/".into()];
     for line in read(&metadata.join("RECORD"))?.lines().filter(|line| !stale.iter().any(|s| line.starts_with(s))) {
-        record += &format!("{}\n", line.replacen(&built, &information, 1));
+        record += &format!("{line}\n");
     }
     put(&metadata.join("RECORD"), record)?;
     entries.extend(Entry::read(&metadata, &information)?);
-    zip(&folder.join(file(name, binary)), &entries)
+    zip(&folder.join(file(binary)), &entries)
 }
 
 fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String> {
     job.stage("tests")?;
-    if let Source::File(wheel) = source {
-        // The wheel under test is installed over this one, as in an environment that is upgraded.
-        pip(job, "install --no-compile --no-index")?.arg(wheel.with_file_name(file(RELEASED_NAME, binary))).run()?;
-        python(job, "-m bellwether --version").run()?;
-    }
     let mut pip = installer(job, &job.sources.join("tests/requirements.txt"))?;
     match source {
         Source::File(wheel) => pip.arg(wheel),
@@ -99,6 +82,7 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
         }
     };
     pip.run()?;
+    python(job, "-m bellwether --version").run()?;
     let user = |arguments| job.as_user(python(job, arguments), binary, source);
     let mut pytest = user("-m pytest -q --strict-markers --basetemp ../pytest");
     pytest.env("README", job.root.join("README.md")).envs(kcat(job)?.map(|root| ("KCAT_ROOT", root))).run()?;

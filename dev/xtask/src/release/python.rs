@@ -34,7 +34,7 @@ const MACHINES: [(&str, &str); 8] = [
 
 fn pack(job: &Job, release: &Release, folder: &Path) -> Result<(), String> {
     let files = python::compile(job, Some(&release.address.url()))?;
-    release.binaries.iter().try_for_each(|binary| python::pack(job, &files, NAME, binary, folder))
+    release.binaries.iter().try_for_each(|binary| python::pack(job, &files, binary, folder))
 }
 
 /// Returns the Python that has them.

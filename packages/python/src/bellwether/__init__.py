@@ -12,7 +12,7 @@ if TYPE_CHECKING:
     from ._broker import Broker, start
     from ._errors import BellwetherError, BellwetherWarning, ControlError, StartError, VerdictError, WaitTimeout
     from ._faults import Fault
-    from ._types import Acl, Decoded, Finding, Loss, Mishap, Problem, Record, Verdict
+    from ._types import Acl, Decoded, Finding, Loss, Problem, Record, Verdict
 else:
 
     def __getattr__(name):
@@ -39,7 +39,6 @@ __all__ = [
     "Fault",
     "Finding",
     "Loss",
-    "Mishap",
     "Problem",
     "Record",
     "StartError",

@@ -17,6 +17,7 @@ from ._errors import StartError, warn
 
 PACKAGED = Path(__file__).parent / "bin" / ("bellwether.exe" if sys.platform == "win32" else "bellwether")
 
+_VERSION = "0.2.0"
 _START_SECONDS = 60
 _STOP_SECONDS = 10
 _LOG_BYTES = 64 * 1024
@@ -66,6 +67,7 @@ class Process:
                     self.token = own[1]
             if not ready:
                 raise StartError(f"{binary} did not become ready:\n{self.log()}")
+            _check_version(binary, ready.string)
             self.address: str = ready[1]
             self.control: str = ready[2]
             self.schema_registry_url: str | None = ready[3]
@@ -129,6 +131,18 @@ class Process:
         except subprocess.TimeoutExpired:
             self.child.kill()
         self._final_log = self.log()
+
+
+def _check_version(binary: str | os.PathLike[str], ready_line: str) -> None:
+    """The responses of another version may lack fields that this package reads."""
+    __tracebackhide__ = True
+    field = re.search(r" version=(\S+)", ready_line)
+    found = field[1] if field else None
+    if found != _VERSION:
+        actual = f"version {found}" if found else "an older build"
+        raise StartError(
+            f"this package needs bellwether {_VERSION}, but {binary} is {actual}; BELLWETHER_BINARY names another"
+        )
 
 
 class _Log:

@@ -89,7 +89,7 @@ class Verdict:
     complete: bool
     events: int
     violations: list[Finding]
-    not_promised: list[Finding]
+    not_guaranteed: list[Finding]
     lost: list[Loss]
     summary: str
     application: list[Problem] = field(default_factory=list)
@@ -108,13 +108,13 @@ def parse_acl(response: dict[str, Any]) -> Acl:
 
 
 def parse_verdict(response: dict[str, Any]) -> Verdict:
-    violations, not_promised = (
+    violations, not_guaranteed = (
         [Finding(found["id"], found["why"], found.get("topic")) for found in response[name]]
-        for name in ("violations", "not_promised")
+        for name in ("violations", "not_guaranteed")
     )
     lost = [Loss(loss["topic"], loss["partition"], loss["records"]) for loss in response["lost"]]
     ok, complete, events, summary = (response[name] for name in ("ok", "complete", "events", "summary"))
-    return Verdict(ok, complete, events, violations, not_promised, lost, summary, parse_problems(response))
+    return Verdict(ok, complete, events, violations, not_guaranteed, lost, summary, parse_problems(response))
 
 
 def parse_problems(response: dict[str, Any]) -> list[Problem]:
@@ -139,7 +139,3 @@ def _bytes(data: dict[str, Any] | None) -> bytes | None:
         return None
     text: str = data["text"]
     return bytes.fromhex(text) if data["binary"] else text.encode()
-
-
-# The released name of Problem.
-Mishap = Problem

@@ -136,12 +136,19 @@ fn a_bad_verdict_fails_reset_stop_and_drop() -> Result<(), Error> {
     let broken = Broker::builder().binary(env::var_os("STAND_IN").unwrap()).verify();
     let (stopped, dropped) = (broken.start()?, broken.start()?);
     assert!(stopped.log().contains("noise"));
-    assert_eq!(stopped.verdict()?.not_promised[0].topic.as_deref(), Some("orders"));
+    assert_eq!(stopped.verdict()?.not_guaranteed[0].topic.as_deref(), Some("orders"));
     assert_eq!(stopped.verdict()?.lost[0].records, 3);
     fails(stopped.reset(&[]), "\"é\" was lost");
     fails(stopped.stop(), "\"é\" was lost");
     assert!(std::panic::catch_unwind(|| drop(dropped)).is_err());
     Ok(())
+}
+
+#[test]
+fn a_binary_of_another_version_is_refused() {
+    let stand_in = Broker::builder().binary(env::var_os("STAND_IN").unwrap());
+    fails(stand_in.clone().arg("--version-field=version=0.1.0").start(), "is version 0.1.0;");
+    fails(stand_in.arg("--version-field=").start(), "is an older build;");
 }
 
 #[test]

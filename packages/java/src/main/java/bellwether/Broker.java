@@ -208,8 +208,8 @@ public final class Broker implements AutoCloseable {
     }
 
     /** What has gone wrong for the clients. Needs {@link Builder#verify} or {@link Builder#proxy}. */
-    public List<Mishap> application() {
-        return Mishap.listedIn(call("GET", "/application", null, 0));
+    public List<Problem> application() {
+        return Problem.listedIn(call("GET", "/application", null, 0));
     }
 
     /** The minimal ACLs that each principal has needed since the start or the last reset. */

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 
 /** A broker that is ready. It ends when its standard input closes, and therefore with this JVM. */
 final class Child {
+    private static final String VERSION = "0.2.0";
     private static final int START_SECONDS = 60;
     private static final int STOP_SECONDS = 10;
     private static final int LOG_CHARS = 64 * 1024;
@@ -51,6 +52,14 @@ final class Child {
         if (address == null || control == null) {
             stop();
             throw new BellwetherException(command.get(0) + " did not become ready:\n" + log, null);
+        }
+        // The responses of another version may lack fields that this package reads.
+        String version = field(line, "version=");
+        if (!VERSION.equals(version)) {
+            stop();
+            String actual = version == null ? "an older build" : "version " + version;
+            throw new BellwetherException("this package needs bellwether " + VERSION + ", but " + command.get(0)
+                    + " is " + actual + "; BELLWETHER_BINARY names another", null);
         }
     }
 

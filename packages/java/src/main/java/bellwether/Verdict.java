@@ -34,8 +34,8 @@ public final class Verdict {
     }
 
     /** The guarantees that do not apply to this configuration. */
-    public List<Finding> notPromised() {
-        return Json.list(fields.get("not_promised"), Finding::new);
+    public List<Finding> notGuaranteed() {
+        return Json.list(fields.get("not_guaranteed"), Finding::new);
     }
 
     /** Lost records. A loss that the configuration allows leaves the verdict ok. */
@@ -44,8 +44,8 @@ public final class Verdict {
     }
 
     /** What went wrong for the clients. It leaves the verdict ok. */
-    public List<Mishap> application() {
-        return Mishap.listedIn(fields);
+    public List<Problem> application() {
+        return Problem.listedIn(fields);
     }
 
     /** The verdict in words. */

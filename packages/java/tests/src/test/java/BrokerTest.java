@@ -138,13 +138,20 @@ class BrokerTest {
     @Test
     void aBadVerdictFailsResetAndStop() {
         Broker kafka = Broker.builder().binary(Path.of(System.getenv("STAND_IN"))).verify().start();
-        assertEquals("orders", kafka.verdict().notPromised().get(0).topic());
+        assertEquals("orders", kafka.verdict().notGuaranteed().get(0).topic());
         assertEquals(3, kafka.verdict().lost().get(0).records());
         assertThrows(AssertionError.class, kafka::reset);
         assertTrue(assertThrows(AssertionError.class, kafka::stop).getMessage().contains("\"é\" was lost"));
         assertFalse(kafka.running());
         assertTrue(kafka.log().contains("last line"));
         assertTrue(kafka.log().endsWith("stopped cleanly\n"));
+    }
+
+    @Test
+    void aBinaryOfAnotherVersionIsRefused() {
+        Path standIn = Path.of(System.getenv("STAND_IN"));
+        fails("is version 0.1.0;", Broker.builder().binary(standIn).args("--version-field=version=0.1.0")::start);
+        fails("is an older build;", Broker.builder().binary(standIn).args("--version-field=")::start);
     }
 
     @Test

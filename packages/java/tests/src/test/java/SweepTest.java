@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bellwether.BellwetherExtension;
 import bellwether.Broker;
 import bellwether.Fault;
-import bellwether.Mishap;
+import bellwether.Problem;
 import bellwether.Sweep;
 import bellwether.Until;
 import java.time.Duration;
@@ -124,7 +124,7 @@ class SweepTest {
         void fails(Broker kafka) {
             kafka.fault(Fault.drop().api("Produce").after().times(1));
             copies(kafka, false);
-            Mishap found = kafka.verdict().application().get(0);
+            Problem found = kafka.verdict().application().get(0);
             assertEquals(found.why(), kafka.application().get(0).why());
             throw new AssertionError(found.kind() + " " + found.partition() + " " + found.offset() + " " + found.key());
         }

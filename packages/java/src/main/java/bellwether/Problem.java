@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Something that went wrong for a client, such as a record that its retry appended twice. */
-public final class Mishap {
+public final class Problem {
     private final Map<?, ?> fields;
 
-    private Mishap(Map<?, ?> fields) {
+    private Problem(Map<?, ?> fields) {
         this.fields = fields;
     }
 
-    static List<Mishap> listedIn(Map<?, ?> response) {
-        return response.containsKey("application") ? Json.list(response.get("application"), Mishap::new) : List.of();
+    static List<Problem> listedIn(Map<?, ?> response) {
+        return response.containsKey("application") ? Json.list(response.get("application"), Problem::new) : List.of();
     }
 
     /** Its kind, such as "appended-twice". */
