@@ -125,7 +125,7 @@ fn argument(field: &'static Field) -> Arg {
     let option = argument.long(&*field.name.replace('_', "-").leak());
     let number = |option: Arg, name: &'static str| option.value_name(name).allow_negative_numbers(true);
     let repeated = |option: Arg| {
-        let singular = option.long(field.name.trim_end_matches('s')).alias(field.name);
+        let singular = option.long(field.name.trim_end_matches('s'));
         singular.action(ArgAction::Append).help(format!("{} (repeat the option for each)", field.about))
     };
     match field.takes {

@@ -8,7 +8,6 @@
 //! differ from run to run.
 
 mod frames;
-mod guess;
 mod http;
 mod ledger;
 mod mysql;
@@ -27,6 +26,8 @@ use ledger::Ledger;
 const LONGEST: usize = 40;
 /// The bytes that are read of one message of a client.
 const KEPT: usize = 64 << 10;
+/// The bytes at the start of a request of an unknown protocol in which a verb is looked for.
+const SEARCHED: usize = 1024;
 /// The most entries in each list of a connection.
 const ENTRIES: usize = 4096;
 
@@ -125,8 +126,6 @@ pub(super) struct Label {
     pub shape: u64,
     /// Whether it is known to write, or to commit a write.
     pub writes: bool,
-    /// The name that [`guess`] gives it.
-    pub alias: String,
 }
 
 /// Follows one connection.
@@ -136,7 +135,6 @@ pub(super) struct Labeller {
     has_begun: bool,
     has_named: bool,
     ledger: Ledger,
-    guesser: guess::Guesser,
     /// The first bytes of the current request.
     start: Vec<u8>,
 }
@@ -153,7 +151,7 @@ impl Labeller {
             };
         }
         if self.start.is_empty() {
-            self.start.extend(bytes.iter().take(guess::SEARCHED));
+            self.start.extend(bytes.iter().take(SEARCHED));
         }
         self.reader.take_if(|reader| reader.request(bytes, &mut self.ledger).is_none());
     }
@@ -191,18 +189,16 @@ impl Labeller {
         if named.is_none() && self.reader.is_some() {
             return None;
         }
-        let alias = self.guesser.next(&self.start).text;
         let statement = named.unwrap_or_else(|| {
             self.ledger.events.push((Statement::unread(), Event::Sent));
-            // Other databases take SQL too. The guess finds the verb, but could take a value for the table.
-            let verb = alias.split('-').next().unwrap_or_default();
-            let statement = http::first_line(&self.start).or_else(|| sql::starting_with(verb, &self.start));
+            // Other databases take SQL too.
+            let statement = http::first_line(&self.start).or_else(|| sql::in_unknown_protocol(&self.start));
             self.ledger.name(&statement.unwrap_or_default());
             self.ledger.take_name().unwrap_or_default()
         });
         let commits = statement.action == Action::Commit && !statement.object.is_empty();
         let writes = commits || (statement.writes() && !statement.verb.is_empty());
-        Some(Label { text: statement.name(), shape: statement.shape, writes, alias })
+        Some(Label { text: statement.name(), shape: statement.shape, writes })
     }
 
     /// What has happened to statements since the last call.

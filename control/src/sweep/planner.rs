@@ -58,8 +58,6 @@ pub struct Trial {
     /// The pace of the run without faults, and the topics that it used.
     pub(super) pace: Option<Box<Pace>>,
     pub(super) topics: Vec<String>,
-    /// The points of `--only` that the run without faults lacks. They may have the names of an earlier release.
-    pub(super) aliased: Vec<(Point, SweepFault)>,
     purpose: Purpose,
     /// Whether it has failed before its fault, and runs again.
     is_retry: bool,
@@ -138,15 +136,7 @@ impl Planner {
     }
 
     fn trial(&self, schedule: Schedule, purpose: Purpose) -> Trial {
-        Trial {
-            schedule,
-            options: self.options.clone(),
-            pace: None,
-            topics: Vec::new(),
-            aliased: Vec::new(),
-            purpose,
-            is_retry: false,
-        }
+        Trial { schedule, options: self.options.clone(), pace: None, topics: Vec::new(), purpose, is_retry: false }
     }
 
     fn plan(&mut self, schedule: Schedule) {
@@ -179,12 +169,7 @@ impl Planner {
                 (self.running, self.is_alone) = (self.running + 1, runs_alone);
                 let pace = self.clean.as_ref().map(|clean| Box::new(clean.pace.clone()));
                 let topics = self.clean.iter().flat_map(|clean| clean.logs.keys().cloned()).collect();
-                let mut aliased = trial.schedule.0.clone();
-                aliased.retain(|(point, _)| {
-                    self.options.only.is_some()
-                        && self.without_faults(&point.series).is_none_or(|seen| seen.count < point.count)
-                });
-                return Next::Run(Trial { pace, topics, aliased, ..trial });
+                return Next::Run(Trial { pace, topics, ..trial });
             }
         }
         if self.running > 0 { Next::Wait } else { Next::Done }

@@ -102,8 +102,6 @@ struct State {
     doomed: Option<(String, ConnectionState)>,
     kills: kills::Kills,
     holds: holds::Holds,
-    /// For each of the trial's `aliased` points: the requests that had its name as their alias.
-    alias_counts: HashMap<Point, u64>,
     /// The test has ended, so what the clients do from here on is not part of the run.
     is_over: bool,
     tasks: JoinSet<()>,

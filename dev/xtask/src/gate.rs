@@ -43,8 +43,6 @@ fn names(steps: &[Step]) -> String {
 }
 
 fn choose(mut steps: Vec<Step>, wanted: &[&str]) -> Result<Vec<Step>, String> {
-    let renamed = |name| steps::RENAMED.iter().find(|(old, _)| *old == name).map_or(name, |(_, new)| *new);
-    let wanted: Vec<&str> = wanted.iter().copied().map(renamed).collect();
     if let Some(unknown) = wanted.iter().find(|name| !steps.iter().any(|step| step.name == **name)) {
         return Err(format!("unknown step '{unknown}'; the steps are {}", names(&steps)));
     }
@@ -89,7 +87,6 @@ mod tests {
     #[test]
     fn named_steps_run_in_the_order_of_the_list_and_unknown_ones_are_refused() {
         assert_eq!(names(&choose(steps::deep(), &["page", "scope"]).unwrap()), "scope, page");
-        assert_eq!(names(&choose(steps::deep(), &["twin", "days"]).unwrap()), "simulations, tla");
         assert!(choose(steps::deep(), &["scope", "fmt"]).is_err_and(|why| why.starts_with("unknown step 'fmt'")));
     }
 }

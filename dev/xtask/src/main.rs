@@ -103,7 +103,7 @@ fn dispatch() -> Result<bool, String> {
         ] => with_clients(name, options, build::programs, build::BUILT),
         // One tutorial runs a hundred simulations.
         ["tutorials", options @ ..] => with_clients("tutorials", options, build::release, build::RELEASE),
-        ["responses" | "answers", options @ ..] => responses(options),
+        ["responses", options @ ..] => responses(options),
         ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
         ["kafka-traces", options @ ..] => kafka_traces(options),
         ["kafka-search", options @ ..] => built_tool("bellwether-kafka-search", options),

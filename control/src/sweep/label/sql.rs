@@ -10,6 +10,8 @@ use super::{Action, Statement, hash};
 const PLAIN: &str = "ALTER ANALYZE CLOSE CREATE DEALLOCATE DECLARE DESCRIBE DISCARD DROP EXPLAIN FETCH GRANT LISTEN LOCK \
     MOVE NOTIFY PREPARE REFRESH RELEASE RESET SAVEPOINT SET SHOW UNLISTEN UNLOCK USE VACUUM VALUES";
 const WRITES: &str = "INSERT UPDATE DELETE MERGE REPLACE UPSERT";
+/// The verbs that are looked for in an unknown protocol.
+const COMMON: &str = "INSERT MERGE UPDATE DELETE SELECT CREATE BEGIN COMMIT ROLLBACK";
 /// Words that may stand before a table.
 const MODIFIERS: &str = "INTO ONLY IGNORE LOW_PRIORITY HIGH_PRIORITY DELAYED LATERAL TABLE";
 /// Parts of the names of functions and columns that hold a time.
@@ -121,13 +123,25 @@ pub(super) fn statements(text: &[u8], dialect: Dialect, is_cut: bool) -> Vec<Sta
     all
 }
 
-/// The statement that begins with this verb, somewhere in the bytes of an unknown protocol.
-pub(super) fn starting_with(verb: &str, bytes: &[u8]) -> Option<Statement> {
-    let at = bytes.windows(verb.len().max(1)).position(|own| own.eq_ignore_ascii_case(verb.as_bytes()))?;
+/// The first statement in the bytes of an unknown protocol.
+pub(super) fn in_unknown_protocol(bytes: &[u8]) -> Option<Statement> {
+    let verb = first_verb(bytes)?;
+    let at = bytes.windows(verb.len()).position(|own| own.eq_ignore_ascii_case(verb.as_bytes()))?;
     // The dialect's rules for literals are not known, so the text ends before the first.
     let is_end = |byte: &u8| b"'$\\#".contains(byte) || !(byte.is_ascii_graphic() || byte.is_ascii_whitespace());
     let text = bytes.get(at..)?.split(is_end).next()?;
     statements(text, Dialect::Postgres, false).into_iter().next()
+}
+
+/// A statement begins after bytes that are not text. Its length may happen to be one printable byte before it.
+fn first_verb(bytes: &[u8]) -> Option<&'static str> {
+    let texts = bytes.split(|byte| !byte.is_ascii_graphic() && !byte.is_ascii_whitespace());
+    let mut starts = texts.flat_map(|text| [Some(text), text.get(1..)]).flatten();
+    starts.find_map(|text| {
+        let mut words = text.split(|byte| byte.is_ascii_whitespace() || b";(".contains(byte));
+        let first = words.find(|word| !word.is_empty())?;
+        COMMON.split(' ').find(|verb| verb.as_bytes().eq_ignore_ascii_case(first))
+    })
 }
 
 /// The tokens from the first of these words on that is outside parentheses.

@@ -92,34 +92,20 @@ impl Run {
         Ok(address)
     }
 
-    /// Counts a request to a service. Returns the fault that the schedule has for its name, or for its alias.
+    /// Counts a request to a service. Returns the fault that the schedule has for it.
     fn count_request(&self, series: &Series, label: &Label, faults: &[SweepFault]) -> Option<SweepFault> {
-        let mut due = self.count(series.clone(), &possible_at(&label.text, faults));
+        let due = self.count(series.clone(), &possible_at(&label.text, faults));
         let state = &mut *self.state.lock();
         if state.is_over {
             return None;
         }
-        // A request without possible faults has no series, but counts under its alias.
+        // A request without possible faults has no series.
         let seen = state.series_index.get(series).and_then(|index| state.observed.series.get_mut(*index));
-        let named_count = seen.as_ref().map(|seen| seen.count);
         if let Some(seen) = seen
             && seen.shapes.len() < SHAPES
             && seen.shapes.iter().all(|(shape, _)| *shape != label.shape)
         {
             seen.shapes.push((label.shape, seen.count));
-        }
-        for (point, fault) in self.trial.aliased.iter().filter(|(_, fault)| faults.contains(fault)) {
-            let count = state.alias_counts.entry(point.clone()).or_default();
-            let is_named = point.series == *series && Some(point.count) == named_count;
-            // Whichever name reaches the point first injects the fault.
-            if *count == point.count {
-                due = due.filter(|_| !is_named);
-            } else if is_named {
-                *count = point.count;
-            } else if point.series == Series::of_service(&series.client, &label.alias) {
-                *count += 1;
-                due = due.or((*count == point.count).then_some(*fault));
-            }
         }
         due
     }

@@ -148,21 +148,6 @@ fn loom() -> [Step; 2] {
     [Step::new("loom", EXPLORE).with(LOOM), Step::new("seeded", &format!("{EXPLORE} --features seeded")).with(LOOM)]
 }
 
-/// The released names of steps, each with the step that has its check today.
-pub(super) const RENAMED: [(&str, &str); 11] = [
-    ("days", "simulations"),
-    ("audits", "differential"),
-    ("drills", "timed"),
-    ("twin", "tla"),
-    ("twin-of-groups", "tla-groups"),
-    ("twin-of-transactions", "tla-transactions"),
-    ("twin-of-quorum", "tla-quorum"),
-    ("sim-audits", "sim-differential"),
-    ("leader", "findings"),
-    ("split-fetch", "findings"),
-    ("request-twice", "findings"),
-];
-
 /// The slow checks: larger bounds, TLC besides the engine, all clients, and Kafka's own code.
 pub(super) fn deep() -> Vec<Step> {
     let (step, [loom, seeded]) = (Step::new, loom());

@@ -68,15 +68,6 @@ fn a_service_without_a_request_is_named() {
 }
 
 #[test]
-fn a_request_is_also_found_by_its_released_name() {
-    let file = tempfile::NamedTempFile::new().unwrap();
-    let schedule = "pay-desk:Request:POST-api:1:lost-answer";
-    let options = format!("--nodes 1 --service pay-desk={} --only {schedule}", ledger(file.path().into()));
-    let (_, found) = report_with(&options, &[], PAYS);
-    assert_eq!(results(&found), [format!("{schedule} passed")], "{found}");
-}
-
-#[test]
 fn a_kill_at_a_declared_point_can_end_in_a_stall() {
     // The lock of a killed process keeps its successor waiting.
     let app = r#"cd "$BELLWETHER_DIR"; mkdir lock || sleep 600; bellwether fault point "has lock"; touch done"#;
