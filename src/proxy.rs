@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use anyhow::ensure;
 use bellwether_broker::HostPort;
-use bellwether_control::{ControlService, Proxy, ProxySecurity, Requests, Target};
+use bellwether_control::{ControlService, Proxy, ProxySecurity, Requests, Target, Verdicts};
 use bellwether_lint::command_config;
 use bellwether_security::authority::Authority;
 use bellwether_security::tls::ServerTls;
@@ -70,9 +70,11 @@ pub(crate) fn run(mut args: Args) -> anyhow::Result<ExitCode> {
 impl Args {
     fn security(&self) -> anyhow::Result<ProxySecurity> {
         let entries = command_config::read(self.command_config.as_deref())?;
-        let mut security = ProxySecurity::default();
-        security.to_brokers = command_config::security(&entries)?;
-        security.lends_certificate = self.lend_certificate;
+        let mut security = ProxySecurity {
+            to_brokers: command_config::security(&entries)?,
+            lends_certificate: self.lend_certificate,
+            for_clients: None,
+        };
         ensure!(
             !self.lend_certificate || security.to_brokers.has_certificate(),
             "--lend-certificate: --command-config has no client certificate, or its security.protocol has no TLS"
@@ -89,18 +91,19 @@ impl Args {
 
 /// The proxy relays for as long as the result lives.
 async fn start(args: &Args, security: ProxySecurity, began: Instant) -> anyhow::Result<Arc<ControlService>> {
-    let (listener, requests) = (args.serve.listen().await?, Requests::new());
+    let listener = args.serve.listen().await?;
+    let verdicts = Verdicts::new(None);
+    let requests = Requests::new(verdicts.clone());
     if listener.is_some() {
-        requests.watch_application();
+        verdicts.watch_application();
     }
     let proxy =
-        Proxy::start_secured(&args.bootstrap, &args.listen, args.advertise.as_deref(), requests.clone(), security)
-            .await?;
+        Proxy::start(&args.bootstrap, &args.listen, args.advertise.as_deref(), requests.clone(), security).await?;
     let addresses: Vec<_> = proxy.nodes().into_iter().map(|node| node.address).collect();
     args.serve.print_ready(&addresses.join(","), listener.as_ref(), None, began)?;
-    let service = ControlService::new(proxy, requests, Vec::new());
+    let service = ControlService::new(proxy, requests, verdicts, Vec::new());
     if let Some(listener) = listener {
-        tokio::spawn(service.clone().serve_with_token(listener, args.serve.token()));
+        tokio::spawn(service.clone().serve(listener, args.serve.token()));
     }
     Ok(service)
 }

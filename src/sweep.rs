@@ -12,10 +12,10 @@ use std::time::{Duration, Instant};
 use anyhow::ensure;
 use bellwether_broker::{Config, HostPort};
 use bellwether_check::Format;
-use bellwether_control::NewTopic;
 use bellwether_control::fields::millis;
 use bellwether_control::runner::{self, Setup};
 use bellwether_control::sweep::{Expectation, Options, Schedule};
+use bellwether_control::{NewTopic, serve_job};
 use bellwether_process::{CAN_PAUSE, Interrupts};
 
 use crate::report::{check_writable, progress_bar, shard};
@@ -211,15 +211,24 @@ impl Args {
             jobs: self.jobs,
             timeout: self.timeout,
             stall: self.stall,
+            serve: serve_job,
         })
     }
 
     fn options(&self) -> Options {
-        let mut options = Options::default();
-        (options.pairs, options.all_points, options.shard) = (self.depth == 2, self.all_points, self.shard);
-        (options.expect, options.spare, options.only) = (self.expect.clone(), self.spare.clone(), self.only.clone());
-        (options.unclean, options.ignore, options.inputs) = (self.unclean, self.ignore.clone(), self.inputs.clone());
-        options
+        Options {
+            pairs: self.depth == 2,
+            all_points: self.all_points,
+            unclean: self.unclean,
+            expect: self.expect.clone(),
+            ignore: self.ignore.clone(),
+            spare: self.spare.clone(),
+            inputs: self.inputs.clone(),
+            only: self.only.clone(),
+            shard: self.shard,
+            always_runs_clean: true,
+            stall: self.stall,
+        }
     }
 }
 

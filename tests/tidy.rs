@@ -27,8 +27,8 @@ const LAYERS: [(&str, &str); 3] = [
     ),
     (
         "control/src/",
-        "error spelling names target admin fields summary application verdict requests faults upstream local proxy \
-         service sweep metrics page http runner client",
+        "error spelling names target admin fields summary requests faults upstream local proxy application verdict \
+         service sweep runner metrics page http client",
     ),
     (
         "lint/src/",

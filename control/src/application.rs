@@ -17,7 +17,6 @@ use serde::Serialize;
 
 use crate::summary::RequestSummary;
 pub(crate) use members::Members;
-pub(crate) use owners::OF_OWNERS;
 use owners::Owners;
 use reads::Reads;
 use writes::Writes;

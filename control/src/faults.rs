@@ -295,6 +295,10 @@ impl Target for Faults {
         self.target.processes()
     }
 
+    fn is_whole(&self) -> bool {
+        self.target.is_whole()
+    }
+
     fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind> {
         self.target.ask(node, versions, request)
     }
@@ -321,10 +325,6 @@ impl Target for Faults {
 
     fn kept_topics(&self) -> Option<Vec<String>> {
         self.target.kept_topics()
-    }
-
-    fn verdict(&self) -> Pending<'_, Value> {
-        Box::pin(async { Ok(with_warnings(self.target.verdict().await?, self.warnings())) })
     }
 }
 

@@ -2,6 +2,7 @@
 
 pub(crate) mod explorer;
 mod guards;
+mod job;
 mod registry;
 mod server;
 mod watching;
@@ -26,8 +27,10 @@ use crate::service::ControlService;
 use crate::spelling::{quote, unknown};
 use crate::summary::ConnectionGuard;
 use crate::sweep::Session;
+use guards::Guards;
 pub use guards::{Allowed, TOKEN_VARIABLE, control_token};
-pub use registry::{local_url, serve_schema_registry};
+pub use job::serve_job;
+pub use registry::{RegistryAddress, local_url, serve_schema_registry};
 use server::ClientPort;
 
 /// The paths and their methods, for error messages.
@@ -83,14 +86,16 @@ fn failure(status: StatusCode, reason: &str) -> Response {
 }
 
 impl ControlService {
-    /// Serves HTTP until the future is dropped. Public host names must be listed in `BELLWETHER_CONTROL_HOSTS`.
-    pub async fn serve(self: Arc<Self>, listener: TcpListener) {
-        self.serve_with_token(listener, control_token()).await;
-    }
-
-    /// Like [`ControlService::serve`], with this token instead of the one in the environment.
-    pub async fn serve_with_token(self: Arc<Self>, listener: TcpListener, token: Option<Secret>) {
-        server::serve(listener, routes(self), token).await;
+    /// Serves HTTP until the future is dropped. With a token, each call must present it. Public host names must be
+    /// listed in `BELLWETHER_CONTROL_HOSTS`.
+    pub async fn serve(self: Arc<Self>, listener: TcpListener, token: Option<Secret>) {
+        let is_reachable = listener.local_addr().is_ok_and(|own| !own.ip().to_canonical().is_loopback());
+        if is_reachable && token.is_none() {
+            tracing::warn!(
+                "anybody who reaches the control address can read and delete all data, whatever the ACLs say: set {TOKEN_VARIABLE}"
+            );
+        }
+        server::serve(listener, routes(self), Guards::new(token), server::CONTROL).await;
     }
 }
 

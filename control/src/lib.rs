@@ -14,7 +14,7 @@
 //!
 //! use bellwether_broker::Config;
 //! use bellwether_control::admin::Until;
-//! use bellwether_control::{Admin, Local, NodeFault, Recorder, Requests, Target};
+//! use bellwether_control::{Admin, Local, NodeFault, Recorder, Requests, Target, Verdicts};
 //!
 //! # #[tokio::main(flavor = "current_thread")]
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -22,7 +22,8 @@
 //! config.test_timeouts();
 //! config.listen_on("127.0.0.1:0".parse()?);
 //! let recorder = Recorder::new(false, None, None, Vec::new(), config.node_ids(3)?.collect())?;
-//! let cluster = Local::start(Some(3), &config, recorder, Requests::new()).await?;
+//! let requests = Requests::new(Verdicts::new(Some(recorder.clone())));
+//! let cluster = Local::start(Some(3), &config, recorder, requests).await?;
 //! cluster.ready().await?;
 //!
 //! let admin = Admin::new(cluster.clone());
@@ -51,23 +52,24 @@
 //! | | `admin` | what Kafka's protocol can do on any target: waits, elections, topics, records |
 //! | | `fields` | the table of faults, waits and their fields |
 //! | | `summary` | a request and its response in an application's terms |
-//! | verdicts | `application` | what the summaries show to have gone wrong for the clients |
-//! | | `verdict` | records the events of our nodes, and runs the oracle on them |
 //! | faults | `requests` | faults on requests, permissions and the Schema Registry; the request log and the time line |
 //! | | `faults` | the list of faults in effect, and what follows when they overlap |
 //! | targets | `upstream` | connections to brokers in other processes |
 //! | | `local` | our nodes as a target |
 //! | | `proxy` | any Kafka as a target |
+//! | verdicts | `application` | what the summaries show to have gone wrong for the clients |
+//! | | `verdict` | runs the oracle on the events of our nodes, and holds the evidence for both verdicts |
 //! | service | `service` | carries out calls, and decides which may run together |
 //! | sweep | `sweep` | plans schedules, injects them, and reports |
+//! | | `runner` | runs the test and the application of `bellwether sweep` |
 //! | HTTP | `metrics` | the text for Prometheus |
 //! | | `page` | the HTML of the page |
 //! | | `http` | the routes, the Schema Registry's address, the server and its guards |
-//! | commands | `runner` | runs the test and the application of `bellwether sweep` |
 //! | | `client` | sends the calls of `bellwether fault` |
 //!
-//! The verdicts lie below the faults and the targets, because those feed them: [`Requests`] passes each summary to
-//! `application`, and [`Local`] passes each event to the [`Recorder`].
+//! Where a layer must reach one above it, it declares the hook. [`Requests`] reports to a
+//! [`RequestObserver`](requests::RequestObserver) and [`Local`] to a [`TraceRecorder`], which [`Verdicts`] and
+//! [`Recorder`] implement. The runner is given [`serve_job`] to open the HTTP addresses of its clusters.
 // Input from sockets must never cause a panic.
 #![cfg_attr(
     not(test),
@@ -99,10 +101,13 @@ mod verdict;
 pub use admin::{Admin, NewTopic};
 pub use application::{Finding, FindingKind};
 pub use error::Error;
-pub use http::{Allowed, TOKEN_VARIABLE, control_token, explorer::guard_explorer, local_url, serve_schema_registry};
-pub use local::Local;
+pub use http::{
+    Allowed, RegistryAddress, TOKEN_VARIABLE, control_token, explorer::guard_explorer, local_url, serve_job,
+    serve_schema_registry,
+};
+pub use local::{Local, TraceRecorder};
 pub use proxy::{Proxy, ProxySecurity};
 pub use requests::Requests;
 pub use service::ControlService;
 pub use target::{NodeFault, NodeState, NodeView, Party, Pending, Processes, Target};
-pub use verdict::Recorder;
+pub use verdict::{Recorder, Verdicts};

@@ -21,7 +21,6 @@ use tokio::time::timeout;
 use crate::error::Error;
 use crate::requests::Requests;
 use crate::target::{NodeFault, NodeState, NodeView, Party, Pending, Processes, Target};
-use crate::verdict::Recorder;
 use remote::RemoteBrokers;
 
 /// The limit for all jumps between two resets: a hundred years.
@@ -37,23 +36,32 @@ const REPLICATION: [&str; 4] = [
     "transaction.state.log.replication.factor",
 ];
 
+/// Takes the trace events of the nodes.
+pub trait TraceRecorder: Send + Sync {
+    /// The sink for a node that is starting. If the node ran before, it must have recorded its last event.
+    fn sink(&self, node: NodeId) -> Arc<TraceSink>;
+
+    /// Starts a new run, for an empty cluster. Earlier sinks have no effect from here on.
+    fn reset(&self);
+}
+
 /// Nodes in this process that fail on request.
 pub struct Local {
     cluster: ControlledCluster,
     remote: Arc<RemoteBrokers>,
     processes: Option<Processes>,
-    recorder: Arc<Recorder>,
+    recorder: Arc<dyn TraceRecorder>,
     /// Held while a fault begins or ends.
     changing: Mutex<()>,
     /// The topics that no reset deletes, by id.
     kept: OnceLock<BTreeMap<Uuid, String>>,
 }
 
-struct Observers(Arc<Recorder>, Arc<Requests>);
+struct Observers(Arc<dyn TraceRecorder>, Arc<Requests>);
 
 impl Observer for Observers {
     fn sink(&self, node: NodeId) -> Arc<TraceSink> {
-        self.0.process(node)
+        self.0.sink(node)
     }
 
     fn tap(&self, node: NodeId) -> Arc<dyn Tap> {
@@ -72,7 +80,7 @@ impl Local {
     pub async fn start(
         nodes: Option<usize>,
         config: &Config,
-        recorder: Arc<Recorder>,
+        recorder: Arc<dyn TraceRecorder>,
         requests: Arc<Requests>,
     ) -> Result<Arc<Local>, ControlError> {
         let cluster = ControlledCluster::start(nodes, config, Arc::new(Observers(recorder.clone(), requests))).await?;
@@ -101,12 +109,6 @@ impl Local {
             Some(_) => Error::elsewhere(id),
             None => Error::NotFound(format!("this process has no node {id}")),
         })
-    }
-
-    /// Whether all nodes of the cluster are in this process. A node that is down has no metadata, so this also checks
-    /// the last known list of remote brokers.
-    fn is_whole(&self) -> bool {
-        self.cluster.is_whole() && self.remote.is_empty()
     }
 
     fn set_cut(&self, from: Party, to: Party, is_cut: bool) -> Result<(), Error> {
@@ -151,6 +153,11 @@ impl Target for Local {
 
     fn processes(&self) -> Option<Processes> {
         self.processes
+    }
+
+    /// A node that is down has no metadata, so this also checks the last known list of remote brokers.
+    fn is_whole(&self) -> bool {
+        self.cluster.is_whole() && self.remote.is_empty()
     }
 
     fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind> {
@@ -255,17 +262,6 @@ impl Target for Local {
         let mut names: Vec<_> = self.kept.get().into_iter().flat_map(BTreeMap::values).cloned().collect();
         names.sort();
         Some(names)
-    }
-
-    fn verdict(&self) -> Pending<'_, serde_json::Value> {
-        Box::pin(async move {
-            if !self.is_whole() {
-                return Err(Error::Refused(
-                    "a verdict needs all nodes in one process: start the broker with --nodes".into(),
-                ));
-            }
-            self.recorder.verdict(self).await
-        })
     }
 }
 

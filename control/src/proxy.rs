@@ -61,16 +61,6 @@ impl Proxy {
         listen: &HostPort,
         advertise: Option<&str>,
         requests: Arc<Requests>,
-    ) -> Result<Arc<Proxy>, Error> {
-        Proxy::start_secured(bootstrap, listen, advertise, requests, ProxySecurity::default()).await
-    }
-
-    /// Like [`Proxy::start`], with TLS or SASL.
-    pub async fn start_secured(
-        bootstrap: &[HostPort],
-        listen: &HostPort,
-        advertise: Option<&str>,
-        requests: Arc<Requests>,
         security: ProxySecurity,
     ) -> Result<Arc<Proxy>, Error> {
         requests.permissions.hide();
@@ -122,10 +112,6 @@ impl Target for Proxy {
 
     fn reset(&self) -> Pending<'_, ()> {
         Box::pin(async { self.0.brokers().iter().try_for_each(|broker| broker.change_faults(Vec::clear)) })
-    }
-
-    fn verdict(&self) -> Pending<'_, serde_json::Value> {
-        Box::pin(async { Err(refused("see inside brokers, so it has no verdict")) })
     }
 }
 

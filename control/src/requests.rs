@@ -3,7 +3,8 @@
 //!
 //! Each connection passes its frames through `connection`. There a request is summarised, offered to the schedule of a
 //! sweep and to each [`RequestFault`], and then forwarded, changed or withheld. Its response takes the same way back.
-//! When the request ends, `record` adds it to the log, the counters, the time line and the verdict on the application.
+//! When the request ends, `record` adds it to the log, the counters and the time line, and tells the
+//! [`RequestObserver`].
 
 mod armed;
 mod connection;
@@ -11,6 +12,7 @@ mod failure;
 mod fault;
 mod journal;
 mod levels;
+mod observer;
 mod permissions;
 mod record;
 mod registry;
@@ -28,7 +30,6 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 
 use crate::admin::{NewTopic, StartupTopics};
-use crate::application::Application;
 use crate::error::Error;
 pub use crate::names::{api_name, apis, error_codes, error_name, parse_api, parse_error};
 pub use armed::Armed;
@@ -36,6 +37,7 @@ use connection::Connection;
 pub use fault::{Action, LONGEST_DELAY, RequestFault, Selector, When};
 use journal::Journal;
 pub use journal::{Counters, LoggedPartition, LoggedRequest, Outcome, RequestCounters, TopicCounters};
+pub use observer::RequestObserver;
 use permissions::Permissions;
 pub(crate) use permissions::{NeededAcl, Withdrawal, Withdrawn};
 pub(crate) use registry::{RegistryFailure, RegistryFault, RegistryRequest, STORE_ERROR};
@@ -50,23 +52,21 @@ const SWEEP_FAULT: u64 = u64::MAX;
 /// The request faults of a cluster, and the record of its clients' requests.
 ///
 /// ```
-/// use bellwether_control::Requests;
+/// use bellwether_control::{Requests, Verdicts};
 /// use bellwether_control::requests::{Action, RequestFault, Selector, When, parse_api, parse_error};
 ///
 /// // Fail the next two Produce requests before they take effect.
-/// let mut selector = Selector::default();
-/// selector.api = Some(parse_api("Produce")?);
+/// let selector = Selector { api: Some(parse_api("Produce")?), ..Selector::default() };
 /// let mut fault = RequestFault::new(selector, Action::Error(parse_error("NOT_ENOUGH_REPLICAS")?, When::Before));
 /// fault.times = Some(2);
 ///
-/// let requests = Requests::new();
+/// let requests = Requests::new(Verdicts::new(None));
 /// let armed = requests.add(1, fault)?;
 /// assert!(armed.is_active());
 /// requests.remove(1);
 /// assert!(!armed.is_active());
 /// # Ok::<(), bellwether_control::Error>(())
 /// ```
-#[derive(Default)]
 pub struct Requests {
     /// Oldest first.
     faults: Mutex<Vec<Arc<Armed>>>,
@@ -76,7 +76,7 @@ pub struct Requests {
     startup_topics: Mutex<StartupTopics>,
     /// Whether the clients' requests wait, because the requested topics do not exist yet.
     are_held: watch::Sender<bool>,
-    pub(crate) application: Mutex<Application>,
+    observer: Arc<dyn RequestObserver>,
     pub(crate) permissions: Arc<Permissions>,
     /// Set while a sweep runs its test.
     pub(crate) schedule: Mutex<Option<Arc<dyn FaultSchedule>>>,
@@ -84,8 +84,18 @@ pub struct Requests {
 
 impl Requests {
     /// Starts without faults.
-    pub fn new() -> Arc<Requests> {
-        Arc::default()
+    pub fn new(observer: Arc<dyn RequestObserver>) -> Arc<Requests> {
+        Arc::new(Requests {
+            faults: Mutex::default(),
+            registry_faults: Mutex::default(),
+            topics: Mutex::default(),
+            journal: Mutex::default(),
+            startup_topics: Mutex::default(),
+            are_held: watch::Sender::new(false),
+            observer,
+            permissions: Arc::default(),
+            schedule: Mutex::default(),
+        })
     }
 
     /// The hook for a node's connections.
@@ -130,7 +140,7 @@ impl Requests {
     /// Ends all faults, and clears the log and the counters.
     pub fn reset(&self) {
         self.journal.lock().reset();
-        self.application.lock().reset();
+        self.observer.reset();
         self.permissions.reset();
         self.registry_faults.lock().drain(..).for_each(|(armed, _)| armed.end());
         self.faults.lock().drain(..).for_each(|armed| armed.end());
@@ -140,11 +150,6 @@ impl Requests {
     pub fn log(&self, after: u64) -> Vec<LoggedRequest> {
         let journal = self.journal.lock();
         journal.older_with_fault.iter().chain(&journal.log).filter(|request| request.seq > after).cloned().collect()
-    }
-
-    /// Follows records and offsets from now on, for the verdict on the application.
-    pub fn watch_application(&self) {
-        self.application.lock().watch_records();
     }
 
     /// Adds a line to the time line for an event that is not a request, such as a fault.

@@ -1,20 +1,22 @@
 //! Runs a sweep whose test is a command: starts the clusters, runs the test and the application, and feeds the planner.
-//!
-//! Each cluster serves a control address for the test, so this module lies above the HTTP server.
 
 mod isolation;
 mod job;
 mod processes;
 
 use std::ffi::OsString;
+use std::io;
+use std::net::SocketAddr;
 use std::num::NonZeroUsize;
 use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_broker::{Config, HostPort};
+use bellwether_env::task::Boxed;
 use tokio::task::JoinSet;
 
 use crate::admin::NewTopic;
+use crate::service::ControlService;
 use crate::sweep::{Next, Options, Planner, Report, Schedule, Trial};
 use isolation::Isolation;
 use job::{Ended, Job, Survived};
@@ -58,6 +60,18 @@ pub struct Setup {
     pub timeout: Option<Duration>,
     /// The time without progress that ends a run, instead of one that is derived from the first run.
     pub stall: Option<Duration>,
+    /// Opens the addresses at which the test and the application call a cluster's service.
+    pub serve: fn(Arc<ControlService>, &Setup) -> Boxed<'_, io::Result<Servers>>,
+}
+
+/// The addresses of one cluster besides those of its brokers. Dropping the value closes them.
+pub struct Servers {
+    /// The control address.
+    pub control: SocketAddr,
+    /// Like a service, the Schema Registry also has an address without faults.
+    pub direct_registry_url: Option<String>,
+    /// The tasks that serve the addresses.
+    pub tasks: JoinSet<()>,
 }
 
 /// A step of the sweep, for a progress bar.
@@ -77,7 +91,7 @@ pub enum Progress<'a> {
 /// before it returns.
 pub async fn sweep(
     mut setup: Setup,
-    mut options: Options,
+    options: Options,
     stop: impl Future<Output = ()>,
     on_progress: impl FnMut(Progress<'_>),
 ) -> anyhow::Result<Report> {
@@ -85,7 +99,6 @@ pub async fn sweep(
     (setup.config.broker, setup.config.controller, setup.config.log_dir) = (true, true, None);
     setup.config.voters.clear();
     setup.config.check()?;
-    (options.always_runs_clean, options.stall) = (true, setup.stall);
     // With `only`, one run decides, so it gets more time.
     let least = if options.only.is_some() { 4 * LEAST_TIME } else { LEAST_TIME };
     if options.only.is_some() {

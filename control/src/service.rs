@@ -20,6 +20,7 @@ use crate::faults::{Faults, finish};
 use crate::fields::Values;
 use crate::requests::Requests;
 use crate::target::{NodeState, Target};
+use crate::verdict::Verdicts;
 
 /// The most changes and waits in progress. Their sum stays below the server's limit on connections, so quick calls
 /// always get through.
@@ -31,7 +32,7 @@ const MAX_WAITS: usize = 128;
 ///
 /// ```
 /// use bellwether_broker::Config;
-/// use bellwether_control::{ControlService, Local, Recorder, Requests};
+/// use bellwether_control::{ControlService, Local, Recorder, Requests, Verdicts, control_token};
 /// use tokio::net::TcpListener;
 ///
 /// # #[tokio::main(flavor = "current_thread")]
@@ -39,15 +40,16 @@ const MAX_WAITS: usize = 128;
 /// let mut config = Config::default();
 /// config.listen_on("127.0.0.1:0".parse()?);
 /// let recorder = Recorder::new(false, None, None, Vec::new(), config.node_ids(1)?.collect())?;
-/// let requests = Requests::new();
+/// let verdicts = Verdicts::new(Some(recorder.clone()));
+/// let requests = Requests::new(verdicts.clone());
 /// let cluster = Local::start(Some(1), &config, recorder, requests.clone()).await?;
 /// cluster.ready().await?;
 ///
-/// let service = ControlService::new(cluster.clone(), requests, vec!["orders:6".parse()?]);
+/// let service = ControlService::new(cluster.clone(), requests, verdicts, vec!["orders:6".parse()?]);
 /// service.prepare().await?;
 /// let listener = TcpListener::bind("127.0.0.1:0").await?;
 /// let address = listener.local_addr()?.to_string();
-/// tokio::spawn(service.clone().serve(listener));
+/// tokio::spawn(service.clone().serve(listener, control_token()));
 ///
 /// // Any HTTP client can inject a fault at this address.
 /// let fault = serde_json::json!({"kind": "drop", "api": "Produce", "times": 1});
@@ -62,6 +64,7 @@ pub struct ControlService {
     pub(crate) faults: Faults,
     pub(crate) admin: Admin,
     pub(crate) requests: Arc<Requests>,
+    pub(crate) verdicts: Arc<Verdicts>,
     /// Without a URL it only reads, to decode records by the schemas of a registry in another process.
     pub(crate) registry: Registry,
     /// Set if this process serves the registry.
@@ -80,7 +83,12 @@ pub struct ControlService {
 
 impl ControlService {
     /// A service for this cluster. `topics` are created by [`ControlService::prepare`] and after each reset.
-    pub fn new(target: Arc<dyn Target>, requests: Arc<Requests>, topics: Vec<NewTopic>) -> Arc<ControlService> {
+    pub fn new(
+        target: Arc<dyn Target>,
+        requests: Arc<Requests>,
+        verdicts: Arc<Verdicts>,
+        topics: Vec<NewTopic>,
+    ) -> Arc<ControlService> {
         requests.announce(&topics);
         let faults = Faults::new(target, requests.clone());
         let admin = Admin::new(Arc::new(faults.clone()));
@@ -91,6 +99,7 @@ impl ControlService {
             admin,
             faults,
             requests,
+            verdicts,
             topics,
             access: RwLock::default(),
             resets_waiting: watch::Sender::new(0),
@@ -186,8 +195,9 @@ impl ControlService {
 
     /// The verdict on the broker, with the findings on the application.
     pub(crate) async fn verdict(&self) -> Result<Value, Error> {
-        let mut verdict = self.faults.verdict().await?;
+        let mut verdict = self.verdicts.on_broker(&self.faults).await?;
         if let Some(fields) = verdict.as_object_mut() {
+            fields.insert("warnings".into(), self.warnings().into());
             fields.insert("application".into(), json!(self.findings().await.unwrap_or_default()));
         }
         Ok(verdict)
@@ -201,9 +211,7 @@ impl ControlService {
 
     /// What has gone wrong for the clients since the last reset. `None` unless their records are watched.
     pub(crate) async fn findings(&self) -> Option<Vec<Finding>> {
-        let acknowledged = self.requests.application.lock().acknowledged_ends()?;
-        let ends = self.admin.log_ends(acknowledged.keys()).await;
-        Some(self.requests.application.lock().findings(&acknowledged, &ends))
+        self.verdicts.on_application(&self.admin).await
     }
 
     /// Fails if a node is down without a fault. A node that a fault has stopped counts as healthy, because a container

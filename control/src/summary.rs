@@ -16,41 +16,41 @@ pub(crate) const LONGEST_TOPIC: usize = 249;
 pub(crate) type PartitionKey = (Option<Uuid>, String, i64);
 
 /// A request, as far as it matters to an application.
-pub(crate) struct RequestSummary {
-    pub api: ApiKey,
-    pub version: i16,
-    pub client: String,
-    pub group: Option<String>,
-    pub transaction: Option<String>,
+pub struct RequestSummary {
+    pub(crate) api: ApiKey,
+    pub(crate) version: i16,
+    pub(crate) client: String,
+    pub(crate) group: Option<String>,
+    pub(crate) transaction: Option<String>,
     /// The topics that it names, each once.
-    pub topics: Vec<String>,
+    pub(crate) topics: Vec<String>,
     /// The ids of the group members that it names. A joining member may get its id from the response.
-    pub members: Vec<String>,
-    pub is_static: bool,
-    pub joins: bool,
+    pub(crate) members: Vec<String>,
+    pub(crate) is_static: bool,
+    pub(crate) joins: bool,
     /// Whether it is a JoinGroup without a member id.
-    pub is_newcomer: bool,
-    pub leaves: bool,
+    pub(crate) is_newcomer: bool,
+    pub(crate) leaves: bool,
     /// Whether the request acknowledges records of a share group.
-    pub acknowledges: bool,
+    pub(crate) acknowledges: bool,
     /// For Produce.
-    pub acks: Option<i64>,
+    pub(crate) acks: Option<i64>,
     /// For Fetch: whether it also gets the records of open and aborted transactions.
-    pub reads_uncommitted: bool,
+    pub(crate) reads_uncommitted: bool,
     /// For ListOffsets: whether it asks for the end of a partition.
-    pub asks_for_end: bool,
+    pub(crate) asks_for_end: bool,
     /// For EndTxn.
-    pub commits: bool,
+    pub(crate) commits: bool,
     /// For InitProducerId.
-    pub timeout_ms: Option<i64>,
-    pub rows: BTreeMap<PartitionKey, PartitionSummary>,
+    pub(crate) timeout_ms: Option<i64>,
+    pub(crate) rows: BTreeMap<PartitionKey, PartitionSummary>,
     /// Whether the broker has handled it without an error.
-    pub took_effect: bool,
+    pub(crate) took_effect: bool,
     /// Whether the broker has got it, but its connection closed before the broker's response. It may have taken effect.
-    pub is_in_doubt: bool,
+    pub(crate) is_in_doubt: bool,
     /// The error codes in the response that the client got. `None` if it got no response.
-    pub reported_errors: Option<Vec<i16>>,
-    pub connection_state: ConnectionState,
+    pub(crate) reported_errors: Option<Vec<i16>>,
+    pub(crate) connection_state: ConnectionState,
 }
 
 /// A partition of a Produce, a Fetch or a commit.

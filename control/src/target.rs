@@ -27,6 +27,11 @@ pub trait Target: Send + Sync + 'static {
         None
     }
 
+    /// Whether all nodes of the cluster run in this process.
+    fn is_whole(&self) -> bool {
+        false
+    }
+
     /// Sends a request to a broker, in the highest of these versions that it supports. Request faults and cuts from
     /// clients do not apply. The caller limits the time.
     fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind>;
@@ -47,9 +52,6 @@ pub trait Target: Send + Sync + 'static {
     fn kept_topics(&self) -> Option<Vec<String>> {
         None
     }
-
-    /// Whether the cluster has kept its guarantees since its start or the last reset.
-    fn verdict(&self) -> Pending<'_, serde_json::Value>;
 }
 
 /// What the configuration of one node says about the rest of its cluster.
@@ -70,13 +72,6 @@ pub struct NodeView {
     pub address: String,
     /// Whether it runs.
     pub state: NodeState,
-}
-
-impl NodeView {
-    /// A broker with this id and address.
-    pub fn new(id: NodeId, address: String, state: NodeState) -> NodeView {
-        NodeView { id, address, state }
-    }
 }
 
 /// Whether a node runs.

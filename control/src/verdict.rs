@@ -1,120 +1,84 @@
-//! Records what the nodes of this process do, and says whether they have kept their guarantees.
+//! The two verdicts on a cluster: whether its brokers have kept their guarantees, and what went wrong for its clients.
 //!
-//! Every node writes its events to one sink, also after a restart. It does so under the sink's lock, and before any
-//! effect of the step leaves the node. So causes precede their effects, and the events up to any moment are a run that
-//! the oracle can check. A reset starts a new run.
+//! The layers below only report what happens. The nodes send their events to a [`Recorder`], which runs the oracle, and
+//! the requests of clients reach [`Verdicts`] as their observer.
 
 mod checker;
 mod file;
 mod guarantees;
+mod recorder;
 mod report;
 
-use std::io;
-use std::path::PathBuf;
 use std::sync::Arc;
 
-use bellwether_broker::TraceSink;
-use bellwether_trace::{Event, Header, Line, NodeId, Rule};
+use bellwether_wire::Uuid;
+use bellwether_wire::tree::Struct;
 use parking_lot::Mutex;
+use serde_json::Value;
 
+use crate::admin::Admin;
+use crate::application::{Application, Finding};
 use crate::error::Error;
+use crate::requests::RequestObserver;
+use crate::summary::RequestSummary;
 use crate::target::Target;
-use checker::Checker;
-use file::TraceFile;
+pub use recorder::Recorder;
 
-/// The destination of the trace events of a cluster whose nodes come and go.
-pub struct Recorder {
-    verify: bool,
-    nodes: Vec<NodeId>,
-    file: Option<Arc<Mutex<TraceFile>>>,
-    run: Mutex<Run>,
+/// Collects the evidence for the verdicts on one cluster.
+pub struct Verdicts {
+    recorder: Option<Arc<Recorder>>,
+    pub(crate) application: Mutex<Application>,
 }
 
-/// The recording of one run, which lasts from one reset to the next.
-struct Run {
-    sink: Arc<TraceSink>,
-    checker: Option<Arc<Checker>>,
-}
-
-impl Recorder {
-    /// A recorder for these nodes. If `verify` is set, the oracle checks their events. If `trace` is set, the events
-    /// are written to that file.
-    pub fn new(
-        verify: bool,
-        trace: Option<PathBuf>,
-        run_id: Option<String>,
-        rules_off: Vec<Rule>,
-        nodes: Vec<NodeId>,
-    ) -> io::Result<Arc<Recorder>> {
-        let run = run_id.unwrap_or_else(bellwether_broker::random_id);
-        let header = Header::new(&run, nodes.clone(), &rules_off);
-        let file = trace.map(|path| TraceFile::create(&path, header)).transpose()?.map(Mutex::new).map(Arc::new);
-        let run = Mutex::new(Run::start(verify, &nodes, file.clone()));
-        Ok(Arc::new(Recorder { verify, nodes, file, run }))
+impl Verdicts {
+    /// `recorder` gets the events of our nodes. A proxy has none.
+    pub fn new(recorder: Option<Arc<Recorder>>) -> Arc<Verdicts> {
+        Arc::new(Verdicts { recorder, application: Mutex::default() })
     }
 
-    /// The sink for a node that is starting. If the node ran before, it must have recorded its last event.
-    pub fn process(&self, node: NodeId) -> Arc<TraceSink> {
-        debug_assert!(self.nodes.contains(&node), "node {node} is not in the trace's header");
-        self.run.lock().sink.clone()
+    /// Follows records and offsets from now on, for the verdict on the application.
+    pub fn watch_application(&self) {
+        self.application.lock().watch_records();
     }
 
-    /// Starts a new run, for an empty cluster. Earlier sinks have no effect from here on.
-    pub fn reset(&self) {
-        let mut run = self.run.lock();
-        self.finish();
-        *run = Run::start(self.verify, &self.nodes, self.file.clone());
-    }
-
-    /// Ends the run in the trace file. Without this, the file counts as cut off.
-    pub fn finish(&self) {
-        if let Some(file) = &self.file {
-            file.lock().end_run();
-        }
-    }
-
-    /// The verdict on every event of this run so far. `target` is asked which topics flush each record.
-    pub async fn verdict(&self, target: &dyn Target) -> Result<serde_json::Value, Error> {
-        let (checker, sink) = {
-            let run = self.run.lock();
-            (run.checker.clone(), run.sink.clone())
+    /// Whether the cluster has kept its guarantees since its start or the last reset.
+    pub async fn on_broker(&self, target: &dyn Target) -> Result<Value, Error> {
+        let why = match &self.recorder {
+            Some(recorder) if target.is_whole() => return recorder.verdict(target).await,
+            Some(_) => "a verdict needs all nodes in one process: start the broker with --nodes",
+            None => "the proxy cannot see inside brokers, so it has no verdict: use `bellwether broker` for this",
         };
-        let checker = checker.ok_or_else(|| Error::Refused("a verdict needs a broker started with --verify".into()))?;
-        let findings = tokio::task::spawn_blocking(move || checker.findings(&sink.unwritten())).await;
-        let findings = findings.map_err(|error| Error::Unavailable(format!("the oracle failed: {error}")))?;
-        let flushed = guarantees::flushed_topics(target, &findings.interim.partitions).await;
-        Ok(report::of(&findings, &flushed))
+        Err(Error::Refused(why.into()))
+    }
+
+    /// What has gone wrong for the clients since the last reset. `None` unless their records are watched.
+    pub(crate) async fn on_application(&self, admin: &Admin) -> Option<Vec<Finding>> {
+        let acknowledged = self.application.lock().acknowledged_ends()?;
+        let ends = admin.log_ends(acknowledged.keys()).await;
+        Some(self.application.lock().findings(&acknowledged, &ends))
     }
 }
 
-impl Run {
-    fn start(verify: bool, nodes: &[NodeId], file: Option<Arc<Mutex<TraceFile>>>) -> Run {
-        if !verify && file.is_none() {
-            return Run { sink: Arc::new(TraceSink::off()), checker: None };
-        }
-        let checker = verify.then(|| Checker::start(nodes));
-        let to_check = checker.clone();
-        let run = file.as_ref().map_or(0, |file| file.lock().run());
-        let mut numbers = 0..;
-        let sink = TraceSink::forward(move |mut lines: Vec<Line>| {
-            // A node that stops does not end the run.
-            lines.retain(|line| !matches!(line.event, Event::End { .. }));
-            lines.iter_mut().zip(&mut numbers).for_each(|(line, number)| line.s = number);
-            if let Some(file) = &file {
-                file.lock().write(run, &lines);
-            }
-            if let Some(checker) = &to_check {
-                checker.submit(lines);
-            }
-        });
-        Run { sink: Arc::new(sink), checker }
+impl RequestObserver for Verdicts {
+    fn begin(&self, summary: &RequestSummary) {
+        self.application.lock().begin(summary);
     }
-}
 
-impl Drop for Run {
-    fn drop(&mut self) {
-        if let Some(checker) = &self.checker {
-            checker.retire();
-        }
+    fn handled(
+        &self,
+        summary: &RequestSummary,
+        request: &Struct,
+        response: &Struct,
+        topic_name: &dyn Fn(Uuid) -> Option<String>,
+    ) {
+        self.application.lock().handled(summary, request, response, topic_name);
+    }
+
+    fn end(&self, summary: &RequestSummary) {
+        self.application.lock().end(summary);
+    }
+
+    fn reset(&self) {
+        self.application.lock().reset();
     }
 }

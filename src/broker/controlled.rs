@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use bellwether_broker::StartError;
 use bellwether_broker::launch::Setup;
-use bellwether_control::{ControlService, Local, Recorder, Requests, Target};
+use bellwether_control::{ControlService, Local, Recorder, RegistryAddress, Requests, Target, Verdicts};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
@@ -25,14 +25,15 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
     let (config, ids) = (&setup.config, setup.node_ids()?);
     let recorder = Recorder::new(args.verify, args.trace.clone(), config.run_id.clone(), args.rules_off(), ids)
         .map_err(|error| StartError::Trace(args.trace.clone().unwrap_or_default(), error))?;
-    let requests = Requests::new();
+    let verdicts = Verdicts::new(Some(recorder.clone()));
+    let requests = Requests::new(verdicts.clone());
     if args.verify {
-        requests.watch_application();
+        verdicts.watch_application();
     }
     // A controller has no clients.
     let held = config.broker.then(|| requests.hold_clients());
     let local = Local::start(setup.nodes, config, recorder.clone(), requests.clone()).await?;
-    let door = ControlService::new(local.clone(), requests, args.topics.clone());
+    let service = ControlService::new(local.clone(), requests, verdicts.clone(), args.topics.clone());
     let serve = async {
         let mut calls = JoinSet::new();
         local.ready().await?;
@@ -43,11 +44,12 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
         // A controller must report that it is ready before it creates topics, because the brokers may be waiting for
         // that.
         if config.broker {
-            door.prepare().await?;
+            service.prepare().await?;
         }
         drop(held);
         let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
-        let (url, registry) = registry.map(|listener| door.clone().schema_registry(listener)).transpose()?.unzip();
+        let registry = registry.map(|listener| service.clone().schema_registry(listener, RegistryAddress::WithFaults));
+        let (url, registry) = registry.transpose()?.unzip();
         args.serve.print_ready(&addresses.join(","), listener.as_ref(), url.as_deref(), began)?;
         if args.from_env {
             crate::environment::announce(config.node_id);
@@ -56,26 +58,26 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
             calls.spawn(registry);
         }
         if let Some(listener) = listener {
-            calls.spawn(door.clone().serve(listener));
+            calls.spawn(service.clone().serve(listener, args.serve.token()));
         }
         if !config.broker {
-            door.prepare().await?;
+            service.prepare().await?;
         }
         std::future::pending().await
     };
     let outcome = tokio::select! {
         failed = serve => failed,
-        () = stop.requested() => if args.verify { report(&local).await } else { Ok(ExitCode::SUCCESS) },
+        () = stop.requested() => if args.verify { report(&verdicts, &local).await } else { Ok(ExitCode::SUCCESS) },
     };
-    crate::serve::log_warnings(&door);
+    crate::serve::log_warnings(&service);
     shut_down(local.shutdown()).await;
     recorder.finish();
     outcome
 }
 
 /// Prints the verdict, and returns its exit code.
-async fn report(local: &Local) -> anyhow::Result<ExitCode> {
-    let (summary, code) = match timeout(VERDICT_WITHIN, local.verdict()).await {
+async fn report(verdicts: &Verdicts, local: &Local) -> anyhow::Result<ExitCode> {
+    let (summary, code) = match timeout(VERDICT_WITHIN, verdicts.on_broker(local)).await {
         Ok(verdict) => {
             let verdict = verdict?;
             let is_broken = verdict["violations"].as_array().is_some_and(|violations| !violations.is_empty());

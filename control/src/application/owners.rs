@@ -9,15 +9,6 @@ use bellwether_wire::{ApiKey, Uuid};
 use super::{FOLLOWED, Finding, FindingKind, Findings, TopicPartition};
 use crate::summary::RequestSummary;
 
-/// The APIs that [`Owners`] follows.
-pub(crate) const OF_OWNERS: [ApiKey; 5] = [
-    ApiKey::JoinGroup,
-    ApiKey::SyncGroup,
-    ApiKey::ConsumerGroupHeartbeat,
-    ApiKey::OffsetCommit,
-    ApiKey::TxnOffsetCommit,
-];
-
 /// The assignors whose members revoke everything before they join, whatever they list as owned.
 const EAGER: [&str; 3] = ["range", "roundrobin", "sticky"];
 

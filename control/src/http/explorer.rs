@@ -16,7 +16,7 @@ use super::{failure, server};
 /// Forwards requests to `explorer`, except those from another origin, until the future is dropped.
 pub async fn guard_explorer(listener: TcpListener, explorer: SocketAddr) {
     let guards = Guards::without_token(Allowed::default());
-    server::serve_with(listener, Router::new().fallback(forward).with_state(explorer), guards, server::CONTROL).await;
+    server::serve(listener, Router::new().fallback(forward).with_state(explorer), guards, server::CONTROL).await;
 }
 
 async fn forward(State(explorer): State<SocketAddr>, request: Request) -> Response {

@@ -23,7 +23,16 @@ const API: Api = Api { max_body: MAX_BODY, failure };
 #[derive(Clone)]
 enum Backend {
     Alone(Arc<Registry>),
-    Broker { service: Arc<ControlService>, has_faults: bool },
+    Broker { service: Arc<ControlService>, address: RegistryAddress },
+}
+
+/// Whether faults apply at an address of the Schema Registry.
+#[derive(Clone, Copy, Debug)]
+pub enum RegistryAddress {
+    /// The address for applications.
+    WithFaults,
+    /// The address at which the test of a sweep checks its results.
+    Direct,
 }
 
 /// Serves a registry without faults until the future is dropped.
@@ -41,18 +50,14 @@ pub fn local_url(mut address: SocketAddr) -> String {
 
 impl ControlService {
     /// Switches the Schema Registry on. Returns its URL, and a future that serves it until the future is dropped.
-    pub fn schema_registry(self: Arc<Self>, listener: TcpListener) -> io::Result<(String, Boxed<'static, ()>)> {
-        self.registry_at(listener, true)
-    }
-
-    pub(crate) fn registry_at(
+    pub fn schema_registry(
         self: Arc<Self>,
         listener: TcpListener,
-        has_faults: bool,
+        address: RegistryAddress,
     ) -> io::Result<(String, Boxed<'static, ()>)> {
         let url = local_url(listener.local_addr()?);
         self.registry_url.get_or_init(|| url.clone());
-        let server = serve(listener, Backend::Broker { service: self.clone(), has_faults }, Allowed::default());
+        let server = serve(listener, Backend::Broker { service: self.clone(), address }, Allowed::default());
         // Read the schemas of an earlier process at once. A reset must know their ids, even if the nodes are down by then.
         Ok((url, Box::pin(async move { tokio::join!(server, async { drop(self.registry.decoder().await) }).0 })))
     }
@@ -60,7 +65,7 @@ impl ControlService {
 
 fn serve(listener: TcpListener, backend: Backend, allowed: Allowed) -> Boxed<'static, ()> {
     let routes = Router::new().fallback(respond).with_state(backend);
-    Box::pin(server::serve_with(listener, routes, Guards::without_token(allowed), API))
+    Box::pin(server::serve(listener, routes, Guards::without_token(allowed), API))
 }
 
 async fn respond(State(backend): State<Backend>, request: Request) -> Response {
@@ -68,15 +73,17 @@ async fn respond(State(backend): State<Backend>, request: Request) -> Response {
     // The server has read the body, and has checked its size.
     let body = to_bytes(body, MAX_BODY).await.unwrap_or_default();
     let (method, path) = (head.method.as_str(), head.uri.path_and_query().map_or("/", |path| path.as_str()));
-    let (service, has_faults) = match backend {
+    let (service, address) = match backend {
         Backend::Alone(registry) => return http(registry.respond(method, path, &body).await),
-        Backend::Broker { service, has_faults } => (service, has_faults),
+        Backend::Broker { service, address } => (service, address),
     };
     let response = service.unless_reset(async {
         let respond = Box::pin(service.registry.respond(method, path, &body));
-        match has_faults {
-            true => service.requests.to_registry(&RegistryRequest::new(method, path), respond).await,
-            false => Some(respond.await),
+        match address {
+            RegistryAddress::WithFaults => {
+                service.requests.to_registry(&RegistryRequest::new(method, path), respond).await
+            }
+            RegistryAddress::Direct => Some(respond.await),
         }
     });
     match response.await {

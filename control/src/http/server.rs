@@ -9,7 +9,6 @@ use axum::body::{Body, Bytes, HttpBody as _};
 use axum::http::{HeaderValue, Method, Request, StatusCode, header};
 use axum::response::Response;
 use bellwether_env::net::poll_accept;
-use bellwether_security::Secret;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::{Service as _, service_fn};
@@ -74,16 +73,7 @@ struct Server {
 }
 
 /// Serves until the future is dropped.
-pub(super) async fn serve(listener: TcpListener, routes: Router, token: Option<Secret>) {
-    if token.is_none() && listener.local_addr().is_ok_and(|own| !own.ip().to_canonical().is_loopback()) {
-        tracing::warn!(
-            "anybody who reaches the control address can read and delete all data, whatever the ACLs say: set {TOKEN_VARIABLE}"
-        );
-    }
-    serve_with(listener, routes, Guards::new(token), CONTROL).await;
-}
-
-pub(super) async fn serve_with(listener: TcpListener, routes: Router, guards: Guards, api: Api) {
+pub(super) async fn serve(listener: TcpListener, routes: Router, guards: Guards, api: Api) {
     let server = Arc::new(Server { api, routes: TowerToHyperService::new(routes), guards });
     let mut open: Vec<Connection> = Vec::new();
     loop {

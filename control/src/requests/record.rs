@@ -13,9 +13,17 @@ use bytes::Bytes;
 use super::Requests;
 use super::journal::{LISTED, LoggedPartition, LoggedRequest, Outcome, TopicCounters, shortened};
 use super::timeline::now_ms;
-use crate::application::OF_OWNERS;
 use crate::names::{api_name, error_name};
 use crate::summary::{ConnectionState, PartitionSummary, RequestSummary, key_in, names_by_id};
+
+/// The requests that assign partitions or commit offsets.
+const OF_OWNERS: [ApiKey; 5] = [
+    ApiKey::JoinGroup,
+    ApiKey::SyncGroup,
+    ApiKey::ConsumerGroupHeartbeat,
+    ApiKey::OffsetCommit,
+    ApiKey::TxnOffsetCommit,
+];
 
 /// A request's log entry. It goes into the journal when it is dropped, so a request whose connection ends is logged
 /// too.
@@ -57,7 +65,7 @@ impl Record {
         };
         let resets = requests.journal.lock().resets;
         let summary = RequestSummary::of(request, parts, connection_state);
-        requests.application.lock().begin(&summary);
+        requests.observer.begin(&summary);
         Record { entry, summary, traffic: Vec::new(), requests, began: Instant::now(), resets }
     }
 
@@ -95,7 +103,7 @@ impl Record {
     fn follow_owners(&self, request: &RequestTree, response: &ResponseTree) {
         if OF_OWNERS.contains(&request.exchange.api) && self.requests.journal.lock().resets == self.resets {
             let topic_name = |id| self.requests.topics.lock().name(id);
-            self.requests.application.lock().handled(&self.summary, &request.body, &response.body, topic_name);
+            self.requests.observer.handled(&self.summary, &request.body, &response.body, &topic_name);
         }
     }
 
@@ -142,7 +150,7 @@ impl Drop for Record {
         if journal.resets == self.resets {
             journal.timeline.request(&entry, &self.summary);
             journal.record(entry, take(&mut self.traffic));
-            self.requests.application.lock().end(&self.summary);
+            self.requests.observer.end(&self.summary);
             drop(journal);
             let schedule = self.requests.schedule.lock().clone();
             schedule.inspect(|schedule| schedule.ended(&self.summary, self.began));

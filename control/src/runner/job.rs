@@ -6,20 +6,20 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail};
 use bellwether_broker::HostPort;
 use tempfile::TempDir;
-use tokio::net::{TcpListener, TcpStream};
-use tokio::task::{JoinSet, spawn_blocking};
+use tokio::net::TcpStream;
+use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 
 use super::processes::{Output, Processes, Variables};
-use super::{FIRST_TIME, Setup, TIMES_AS_LONG};
+use super::{FIRST_TIME, Servers, Setup, TIMES_AS_LONG};
 use crate::local::Local;
-use crate::proxy::Proxy;
+use crate::proxy::{Proxy, ProxySecurity};
 use crate::requests::Requests;
 use crate::service::ControlService;
 use crate::spelling::quote;
 use crate::sweep::{App, Holder, Observed, Run, Service, Trial};
 use crate::target::Target;
-use crate::verdict::Recorder;
+use crate::verdict::{Recorder, Verdicts};
 
 /// How often the test and the application are polled.
 const POLL: Duration = Duration::from_millis(2);
@@ -42,8 +42,7 @@ pub(super) struct Job {
     services: Vec<Service>,
     service: Arc<ControlService>,
     variables: Variables,
-    /// Serves the control address and the Schema Registry.
-    _server: JoinSet<()>,
+    _servers: Servers,
 }
 
 /// The outcome of a run.
@@ -79,38 +78,20 @@ impl Survived {
 
 impl Job {
     pub async fn start(setup: Arc<Setup>, number: usize) -> anyhow::Result<Job> {
-        let (config, nodes, requests) = (&setup.config, usize::from(setup.nodes), Requests::new());
-        let target: Arc<dyn Target> = if setup.bootstrap.is_empty() {
-            let recorder = Recorder::new(setup.verify, None, None, Vec::new(), config.node_ids(nodes)?.collect())?;
-            let local = Local::start(Some(nodes), config, recorder, requests.clone()).await?;
-            local.ready().await?;
-            local
-        } else {
-            let listen = HostPort { host: "127.0.0.1".to_owned(), port: 0 };
-            Proxy::start(&setup.bootstrap, &listen, None, requests.clone()).await?
-        };
-        let addresses: Vec<_> = target.nodes().into_iter().map(|node| node.address).collect();
-        let (service, listener) =
-            (ControlService::new(target, requests, setup.topics.clone()), TcpListener::bind("127.0.0.1:0").await?);
+        let service = start_cluster(&setup).await?;
+        let servers = (setup.serve)(service.clone(), &setup).await?;
+        let addresses: Vec<_> = service.faults.nodes().into_iter().map(|node| node.address).collect();
         let mut variables = vec![
             (BOOTSTRAP.to_owned(), addresses.join(",").into()),
-            ("BELLWETHER_CONTROL".to_owned(), listener.local_addr()?.to_string().into()),
+            ("BELLWETHER_CONTROL".to_owned(), servers.control.to_string().into()),
             ("BELLWETHER_JOB".to_owned(), number.to_string().into()),
         ];
         let services = Vec::from_iter(setup.services.iter().filter_map(|(name, addresses)| {
             Some(Service { name: name.clone(), address: addresses.get(number - 1).or(addresses.first())?.clone() })
         }));
         variables.extend(services.iter().map(|Service { name, address }| (Service::variable(name), address.into())));
-        let mut server = JoinSet::new();
-        server.spawn(service.clone().serve(listener));
-        if setup.schema_registry {
-            server.spawn(service.clone().schema_registry(TcpListener::bind("127.0.0.1:0").await?)?.1);
-            // Like a service, the registry also has an address without faults.
-            let (url, direct) = service.clone().registry_at(TcpListener::bind("127.0.0.1:0").await?, false)?;
-            server.spawn(direct);
-            variables.push((REGISTRY_URL.to_owned(), url.into()));
-        }
-        Ok(Job { setup, number, services, service, variables, _server: server })
+        variables.extend(servers.direct_registry_url.iter().map(|url| (REGISTRY_URL.to_owned(), url.into())));
+        Ok(Job { setup, number, services, service, variables, _servers: servers })
     }
 
     pub async fn run(&self, trial: &Trial, limit: Duration, holder: Option<Holder>) -> anyhow::Result<Ended> {
@@ -234,6 +215,24 @@ impl Job {
         }
         Ok(None)
     }
+}
+
+/// Starts our nodes, or the proxy in front of the cluster of `--bootstrap`.
+async fn start_cluster(setup: &Setup) -> anyhow::Result<Arc<ControlService>> {
+    if !setup.bootstrap.is_empty() {
+        let verdicts = Verdicts::new(None);
+        let requests = Requests::new(verdicts.clone());
+        let listen = HostPort { host: "127.0.0.1".to_owned(), port: 0 };
+        let proxy = Proxy::start(&setup.bootstrap, &listen, None, requests.clone(), ProxySecurity::default()).await?;
+        return Ok(ControlService::new(proxy, requests, verdicts, setup.topics.clone()));
+    }
+    let nodes = usize::from(setup.nodes);
+    let recorder = Recorder::new(setup.verify, None, None, Vec::new(), setup.config.node_ids(nodes)?.collect())?;
+    let verdicts = Verdicts::new(Some(recorder.clone()));
+    let requests = Requests::new(verdicts.clone());
+    let local = Local::start(Some(nodes), &setup.config, recorder, requests.clone()).await?;
+    local.ready().await?;
+    Ok(ControlService::new(local, requests, verdicts, setup.topics.clone()))
 }
 
 /// The default time limit for a run that has reached its fault after `until_fault`, or has not reached it yet. The

@@ -45,7 +45,7 @@ impl ControlService {
     /// Adds to a timeout what may have caused it: vanished members, open transactions, and faults that are active.
     pub(super) fn explained(&self, error: Error, values: &Values) -> Error {
         let Error::TimedOut(seen) = error else { return error };
-        let mut causes = self.requests.application.lock().members.obstacles(values.text("group"), values.text("topic"));
+        let mut causes = self.verdicts.application.lock().members.obstacles(values.text("group"), values.text("topic"));
         let active = self.faults.all().into_iter().filter(|fault| fault.get("active") == Some(&Value::Bool(true)));
         let disturbs = active.filter(|fault| fault.get("kind") != Some(&"count".into()));
         causes.extend(disturbs.take(3).map(|fault| format!("This is still active: {}.", described(&fault))));

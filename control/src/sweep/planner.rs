@@ -45,9 +45,9 @@ pub struct Options {
     /// Run only part I of N of the schedules.
     pub shard: Option<(u32, u32)>,
     /// Begin with the run without faults even for `only`.
-    pub(crate) always_runs_clean: bool,
+    pub always_runs_clean: bool,
     /// The time without progress that makes a stall, instead of one that is derived from the run without faults.
-    pub(crate) stall: Option<Duration>,
+    pub stall: Option<Duration>,
 }
 
 /// One run of the test.

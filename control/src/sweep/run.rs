@@ -130,7 +130,7 @@ impl ControlService {
         if let Some(earlier) = self.requests.schedule.lock().take() {
             earlier.cancel();
         }
-        self.requests.watch_application();
+        self.verdicts.watch_application();
         self.clone().reset_to(topics).await?;
         let is_local = self.faults.jump(Duration::ZERO).await.is_ok();
         let circumstances = Circumstances {
@@ -199,7 +199,7 @@ impl Run {
     fn crashed(&self, at: Instant) {
         self.state.lock().observed.history.crashes.push(at);
         self.state.lock().progress.is_starting = true;
-        self.service.upgrade().inspect(|service| service.requests.application.lock().members.crash());
+        self.service.upgrade().inspect(|service| service.verdicts.application.lock().members.crash());
     }
 
     /// Counts a point. Returns the fault that the schedule has for it, if that is one of `faults`.

@@ -5,7 +5,9 @@ use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use bellwether_control::{ControlService, Error, NodeFault, NodeState, NodeView, Party, Pending, Requests, Target};
+use bellwether_control::{
+    ControlService, Error, NodeFault, NodeState, NodeView, Party, Pending, Requests, Target, Verdicts,
+};
 use bellwether_wire::{RequestKind, ResponseKind};
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
@@ -30,7 +32,7 @@ impl Notebook {
 
 impl Target for Notebook {
     fn nodes(&self) -> Vec<NodeView> {
-        (1..=3).map(|id| NodeView::new(id, String::new(), NodeState::Starting)).collect()
+        (1..=3).map(|id| NodeView { id, address: String::new(), state: NodeState::Starting }).collect()
     }
 
     fn ask(&self, _: i32, _: RangeInclusive<i16>, _: RequestKind) -> Pending<'_, ResponseKind> {
@@ -64,10 +66,6 @@ impl Target for Notebook {
     fn reset(&self) -> Pending<'_, ()> {
         self.note("reset".into())
     }
-
-    fn verdict(&self) -> Pending<'_, Value> {
-        Box::pin(std::future::pending())
-    }
 }
 
 struct Scenario {
@@ -81,7 +79,9 @@ impl Scenario {
         let (runtime, cluster) = (Runtime::new().unwrap(), Arc::new(Notebook::default()));
         let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0")).unwrap();
         let address = listener.local_addr().unwrap().to_string();
-        runtime.spawn(ControlService::new(cluster.clone(), Requests::new(), Vec::new()).serve(listener));
+        let verdicts = Verdicts::new(None);
+        let service = ControlService::new(cluster.clone(), Requests::new(verdicts.clone()), verdicts, Vec::new());
+        runtime.spawn(service.serve(listener, None));
         Scenario { cluster, address, _runtime: runtime }
     }
 

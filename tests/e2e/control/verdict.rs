@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use bellwether_broker::Config;
 use bellwether_client::{Acks, Protocol, ResponseError};
-use bellwether_control::{Local, Recorder, Requests, Target};
+use bellwether_control::{Local, Recorder, Requests, Target, TraceRecorder, Verdicts};
 use bellwether_trace::{Event, TopicPartition};
 use bellwether_wire::batch::build;
 use serde_json::{Value, json};
@@ -200,13 +200,14 @@ async fn an_oracle_that_falls_too_far_behind_is_incomplete_until_the_next_reset(
     let recorder = Recorder::new(true, None, None, Vec::new(), vec![1]).unwrap();
     let mut config = Config::default();
     config.set("listeners", "PLAINTEXT://127.0.0.1:0").unwrap();
-    let local = Local::start(Some(1), &config, recorder.clone(), Requests::new()).await.unwrap();
+    let verdicts = Verdicts::new(Some(recorder.clone()));
+    let local = Local::start(Some(1), &config, recorder.clone(), Requests::new(verdicts.clone())).await.unwrap();
     local.ready().await.unwrap();
-    recorder.process(1).record(1, std::iter::repeat_n(Event::GroupUnload { tp: TopicPartition::METADATA }, 500_001));
-    let verdict = local.verdict().await.unwrap();
+    recorder.sink(1).record(1, std::iter::repeat_n(Event::GroupUnload { tp: TopicPartition::METADATA }, 500_001));
+    let verdict = verdicts.on_broker(&*local).await.unwrap();
     assert_eq!(json!([verdict["ok"], verdict["complete"], verdict["violations"]]), json!([false, false, []]));
     local.reset().await.unwrap();
-    assert_eq!(local.verdict().await.unwrap()["ok"], true);
+    assert_eq!(verdicts.on_broker(&*local).await.unwrap()["ok"], true);
     local.shutdown().await;
 }
 

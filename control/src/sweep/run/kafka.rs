@@ -51,7 +51,7 @@ impl Run {
         let service = self.service.upgrade()?;
         if let Some(id) = summary.transaction.as_ref().filter(|_| summary.api == ApiKey::InitProducerId) {
             let _fencing = self.fencing.lock().await;
-            service.requests.application.lock().members.abort(id);
+            service.verdicts.application.lock().members.abort(id);
         }
         if matches!(summary.api, ApiKey::Heartbeat | ApiKey::ConsumerGroupHeartbeat)
             && self.fetching.try_lock().is_err()
@@ -68,7 +68,7 @@ impl Run {
                 has_input = true;
                 continue;
             }
-            let is_classic = |group: &String| service.requests.application.lock().members.is_classic(group);
+            let is_classic = |group: &String| service.verdicts.application.lock().members.is_classic(group);
             let (is_member, is_classic) = (!context.members.is_empty(), context.group.as_ref().is_some_and(is_classic));
             let faults = SweepFault::all_for(summary, Circumstances { is_member, is_classic, ..self.circumstances });
             let planned = self.count(Series::new(&summary.client, summary.api, &subject), &faults);
@@ -119,7 +119,7 @@ impl Run {
             (SweepFault::Rebalance, _) => service.admin.rebalance(group).await?,
             (SweepFault::Fenced, _) => service.admin.fence(id).await?,
             (SweepFault::TransactionTimesOut, _) => {
-                let timeout = service.requests.application.lock().members.timeout_of(id);
+                let timeout = service.verdicts.application.lock().members.timeout_of(id);
                 let timeout = timeout.ok_or_else(|| Error::Refused("the producer's timeout is not known".into()))?;
                 if self.circumstances.is_local {
                     service.faults.jump(timeout + Duration::from_millis(1)).await?;
@@ -144,7 +144,7 @@ impl Run {
             _ => {}
         }
         if matches!(fault, SweepFault::Fenced | SweepFault::TransactionTimesOut) {
-            service.requests.application.lock().members.abort(id);
+            service.verdicts.application.lock().members.abort(id);
         }
         Ok(())
     }
@@ -169,7 +169,7 @@ fn contexts(service: &ControlService, node: NodeId, summary: &RequestSummary) ->
     }
     let rows = summary.rows.values().rev().filter(|row| !row.batches.is_empty());
     let topics: BTreeMap<&String, i32> = rows.map(|row| (&row.topic, row.partition)).collect();
-    let application = service.requests.application.lock();
+    let application = service.verdicts.application.lock();
     let of_topic = |(topic, partition): (&String, i32)| {
         let group = application.group_of(&summary.client, topic).filter(|_| api == ApiKey::Fetch);
         let members = group.iter().flat_map(|group| application.members.ids_of(group, &summary.client)).collect();

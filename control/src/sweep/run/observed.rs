@@ -122,7 +122,8 @@ impl Run {
         observed.findings = service.findings().await.unwrap_or_default();
         // The sweep itself kills whatever a test leaves running, so a vanished member is no finding.
         observed.findings.retain(|finding| finding.kind != FindingKind::VanishedMember);
-        let verdict = service.faults.verdict().await.ok().filter(|verdict| verdict.pointer("/violations/0").is_some());
+        let verdict = service.verdicts.on_broker(&service.faults).await.ok();
+        let verdict = verdict.filter(|verdict| verdict.pointer("/violations/0").is_some());
         observed.violation = verdict.and_then(|verdict| Some(verdict.get("summary")?.as_str()?.to_owned()));
         self.state.lock().tasks.abort_all();
         read.map(|()| observed)

@@ -15,19 +15,19 @@ const SILENCE: Duration = Duration::from_secs(1);
 
 pub(super) async fn end_timers(run: Weak<Run>) {
     while let Some((run, service)) = run.upgrade().and_then(|run| run.service.upgrade().map(|service| (run, service))) {
-        let mut members = service.requests.application.lock().members.blocking(SILENCE);
-        let groups = service.requests.application.lock().members.with_orphans();
+        let mut members = service.verdicts.application.lock().members.blocking(SILENCE);
+        let groups = service.verdicts.application.lock().members.with_orphans();
         for group in groups {
             let Ok(view) = service.admin.group(&group).await else { continue };
             let listed = view.members.into_iter().map(|member| member.id).collect();
-            let ids = service.requests.application.lock().members.take_orphans(&group, listed);
+            let ids = service.verdicts.application.lock().members.take_orphans(&group, listed);
             members.extend(ids.into_iter().map(|id| (group.clone(), id)));
         }
         run.end_sessions(&service, members, "vanished").await;
         let fencing = run.fencing.lock().await;
         // A producer that may only be slow keeps its transaction unless the whole run is halfway to a stall.
         let halfway = run.stall_limit().map(|limit| limit / 2).filter(|halfway| run.silence() >= *halfway);
-        let ids = service.requests.application.lock().members.abandoned(SILENCE, halfway.unwrap_or(Duration::MAX));
+        let ids = service.verdicts.application.lock().members.abandoned(SILENCE, halfway.unwrap_or(Duration::MAX));
         run.end_transactions(&service, ids, "vanished").await;
         drop(fencing);
         drop((run, service));
@@ -42,7 +42,7 @@ impl Run {
             if service.admin.remove_member(&group, &member).await.is_ok() {
                 self.timer_ended(format!("the session of a {state} member of group {group} ends"));
             }
-            service.requests.application.lock().members.forget(&group, &member);
+            service.verdicts.application.lock().members.forget(&group, &member);
         }
     }
 
@@ -51,7 +51,7 @@ impl Run {
             if service.admin.fence(&id).await.is_ok() {
                 self.timer_ended(format!("the transaction of the {state} producer {id} is aborted"));
             }
-            service.requests.application.lock().members.abort(&id);
+            service.verdicts.application.lock().members.abort(&id);
         }
     }
 

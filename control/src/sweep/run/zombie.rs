@@ -27,7 +27,7 @@ impl Run {
         let ports =
             ports.ok_or_else(|| Error::Refused("the request is not from one of two running instances".into()))?;
         self.note("an instance is paused");
-        let (members, transactions) = service.requests.application.lock().members.on_ports(&ports);
+        let (members, transactions) = service.verdicts.application.lock().members.on_ports(&ports);
         let (paused, has_members) = (Instant::now(), !members.is_empty());
         self.end_sessions(&service, members, "paused").await;
         self.end_transactions(&service, transactions, "paused").await;
