@@ -35,7 +35,7 @@ use crate::target::{NodeFault, NodeState, Target};
 
 pub use groups::Key;
 pub use records::MAX_RECORDS;
-pub(crate) use records::{data, from_hex};
+pub(crate) use records::data;
 pub(crate) use registry::RegistryCluster;
 pub(crate) use search::{Coverage, SEARCH_TIME};
 pub use sessions::Members;

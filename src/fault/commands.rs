@@ -94,13 +94,19 @@ fn header(text: &str) -> Result<Value, &'static str> {
     text.split_once('=').map(|(key, value)| json!({"key": key, "value": value})).ok_or("it must be KEY=VALUE")
 }
 
+/// The lines of standard input. A byte-order mark selects UTF-16, which PowerShell writes.
+fn lines_of(mut input: impl std::io::Read) -> anyhow::Result<Vec<String>> {
+    let mut bytes = Vec::new();
+    input.read_to_end(&mut bytes).context("cannot read standard input")?;
+    let (text, encoding, is_malformed) = encoding_rs::UTF_8.decode(&bytes);
+    anyhow::ensure!(!is_malformed, "cannot read standard input as {}", encoding.name());
+    Ok(text.lines().map(str::to_owned).collect())
+}
+
 fn records_to_produce(given: &ArgMatches) -> anyhow::Result<Value> {
     let values: Vec<String> = match given.get_many::<String>("values") {
         Some(values) => values.cloned().collect(),
-        None => {
-            let text = std::io::read_to_string(std::io::stdin()).context("cannot read standard input as UTF-8")?;
-            text.trim_start_matches('\u{feff}').lines().map(str::to_owned).collect()
-        }
+        None => lines_of(std::io::stdin())?,
     };
     let (key, headers) = (given.get_one::<String>("key"), given.get_many::<Value>("header").map(Vec::from_iter));
     let records = values.iter().map(|value| match &headers {
@@ -207,4 +213,21 @@ fn body(form: &Form, given: &ArgMatches) -> anyhow::Result<Value> {
 fn with_query(form: &Form, given: &ArgMatches) -> String {
     let pairs = form.fields().filter_map(|field| Some((field.name, show::text(given.get_one(field.name)?))));
     format!("/{}?{}", form.name, form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_byte_order_mark_selects_the_encoding_and_is_not_part_of_a_record() {
+        assert_eq!(lines_of("\u{feff}é\r\nb\n".as_bytes()).unwrap(), ["é", "b"]);
+        assert_eq!(lines_of(&b"\xff\xfe\xe9\0\n\0b\0"[..]).unwrap(), ["é", "b"]);
+    }
+
+    #[test]
+    fn input_that_is_not_text_is_refused() {
+        let latin_1 = &b"caf\xe9\n"[..];
+        assert_eq!(lines_of(latin_1).unwrap_err().to_string(), "cannot read standard input as UTF-8");
+    }
 }

@@ -284,18 +284,11 @@ pub(crate) fn data(bytes: &[u8], limit: usize) -> Data {
         text => text.ok(),
     };
     let text = text.filter(|text| text.chars().all(|c| !c.is_control() || c.is_ascii_whitespace()));
-    let hex = || shown.iter().flat_map(|b| [b >> 4, b & 15]).filter_map(|d| char::from_digit(d.into(), 16)).collect();
     Data {
         binary: text.is_none(),
-        text: text.map_or_else(hex, String::from),
+        text: text.map_or_else(|| hex::encode(shown), String::from),
         size: bytes.len(),
         truncated,
         decoded: None,
     }
-}
-
-pub(crate) fn from_hex(hex: &str) -> Option<Vec<u8>> {
-    let digits: Vec<u32> = hex.chars().map(|digit| digit.to_digit(16)).collect::<Option<_>>()?;
-    let (pairs, []) = digits.as_chunks::<2>() else { return None };
-    Some(pairs.iter().map(|[high, low]| (high << 4 | low) as u8).collect())
 }

@@ -11,7 +11,6 @@ use crate::spelling::{describe, quote};
 /// The object in a body. An empty body is an empty object.
 pub(crate) fn object(body: &[u8]) -> Result<Map<String, Value>, Error> {
     let text = std::str::from_utf8(body).map_err(|e| Error::Invalid(format!("the body is not UTF-8: {e}")))?;
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     if text.trim_ascii().is_empty() {
         return Ok(Map::new());
     }

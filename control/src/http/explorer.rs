@@ -1,13 +1,14 @@
 //! Puts our guards in front of Stateright's Explorer, whose own server serves pages of any origin.
 
-use std::io;
 use std::net::SocketAddr;
 
 use axum::Router;
+use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{Request, State};
 use axum::http::{Method, StatusCode, Uri, header};
 use axum::response::{IntoResponse as _, Response};
-use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use hyper::client::conn::http1;
+use hyper_util::rt::TokioIo;
 use tokio::net::{TcpListener, TcpStream};
 
 use super::guards::{Allowed, Guards};
@@ -37,13 +38,13 @@ async fn forward(State(explorer): State<SocketAddr>, request: Request) -> Respon
         .into_response()
 }
 
-/// With HTTP/1.0, the body is simply the rest of the stream. No request of the Explorer's page has a body.
-async fn ask(explorer: SocketAddr, method: &Method, uri: &Uri) -> io::Result<(StatusCode, Vec<u8>)> {
-    let (mut stream, mut response) = (TcpStream::connect(explorer).await?, Vec::new());
-    stream.write_all(format!("{method} {uri} HTTP/1.0\r\nContent-Length: 0\r\n\r\n").as_bytes()).await?;
-    stream.read_to_end(&mut response).await?;
-    let status = response.split(|byte| *byte == b' ').nth(1).and_then(|code| StatusCode::from_bytes(code).ok());
-    let head = response.windows(4).position(|end| end == b"\r\n\r\n");
-    let (status, head) = status.zip(head).ok_or(io::ErrorKind::InvalidData)?;
-    Ok((status, response.split_off(head + 4)))
+/// No request of the Explorer's page has a body.
+async fn ask(explorer: SocketAddr, method: &Method, uri: &Uri) -> anyhow::Result<(StatusCode, Bytes)> {
+    let stream = TcpStream::connect(explorer).await?;
+    let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
+    tokio::spawn(connection);
+    let request = Request::builder().method(method).uri(uri).header(header::HOST, explorer.to_string());
+    let response = sender.send_request(request.body(Body::empty())?).await?;
+    let status = response.status();
+    Ok((status, to_bytes(Body::new(response.into_body()), usize::MAX).await?))
 }

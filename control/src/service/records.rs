@@ -7,7 +7,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::ControlService;
-use crate::admin::{NewRecord, Position, from_hex};
+use crate::admin::{NewRecord, Position};
 use crate::error::Error;
 use crate::fields::{Values, parse};
 use crate::spelling::quote;
@@ -45,7 +45,7 @@ struct Header {
 
 /// Text stands for its UTF-8, and `{"hex": "00ff"}` for any bytes. What `GET /records` has shown in full is accepted too.
 fn bytes(data: Option<Value>) -> Result<Option<Bytes>, Error> {
-    let of_hex = |hex: &str| from_hex(hex).map(Bytes::from);
+    let of_hex = |digits: &str| hex::decode(digits).ok().map(Bytes::from);
     let wrong = || Error::Invalid(r#"a key or value is a string, {"hex": "00ff"} or null"#.into());
     data.map(|data| match data {
         Value::String(text) => Ok(text.into()),

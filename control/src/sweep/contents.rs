@@ -7,7 +7,7 @@ use std::str::FromStr;
 use serde_json::Value;
 
 use super::report::counted;
-use crate::admin::{Data, from_hex};
+use crate::admin::Data;
 use crate::error::Error;
 use crate::spelling::quote;
 
@@ -39,7 +39,8 @@ impl Content {
     /// Replaces a binary key or value with the JSON that `decode` makes of it, if any.
     pub fn decode(&mut self, decode: &dyn Fn(&[u8]) -> Option<String>, ignored: &[String]) {
         for text in [&mut self.key, &mut self.value].into_iter().flatten() {
-            if let Some(json) = text.strip_prefix("0x").and_then(from_hex).and_then(|bytes| decode(&bytes)) {
+            let bytes = text.strip_prefix("0x").and_then(|digits| hex::decode(digits).ok());
+            if let Some(json) = bytes.and_then(|bytes| decode(&bytes)) {
                 *text = without_fields(json, ignored);
             }
         }

@@ -1,10 +1,11 @@
 //! Points and schedules: their names, which are the same in each run, and their descriptions for reports.
 
-use std::fmt::{self, Write as _};
+use std::fmt;
 use std::str::FromStr;
 use std::sync::LazyLock;
 
 use bellwether_wire::ApiKey;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 use super::fault::SweepFault;
 use crate::error::Error;
@@ -194,17 +195,17 @@ impl Schedule {
 
 /// Writes a name so that a shell needs no quotes for it.
 fn escaped(name: &str) -> String {
-    name.bytes().fold(String::new(), |mut text, byte| {
-        let is_plain = byte.is_ascii_alphanumeric() || b"._-@".contains(&byte);
-        // A leading hyphen would look like an option.
-        let is_plain = is_plain && !(text.is_empty() && byte == b'-');
-        let _ = if is_plain { text.write_char(byte.into()) } else { write!(text, "%{byte:02X}") };
-        text
-    })
+    const UNSAFE: &AsciiSet = &NON_ALPHANUMERIC.remove(b'.').remove(b'_').remove(b'-').remove(b'@');
+    let text = utf8_percent_encode(name, UNSAFE).to_string();
+    // A leading hyphen would look like an option.
+    match text.strip_prefix('-') {
+        Some(rest) => format!("%2D{rest}"),
+        None => text,
+    }
 }
 
 fn unescaped(text: &str) -> String {
-    form_urlencoded::parse(format!("={text}").as_bytes()).next().map(|(_, name)| name.into_owned()).unwrap_or_default()
+    percent_decode_str(text).decode_utf8_lossy().into_owned()
 }
 
 impl fmt::Display for Schedule {

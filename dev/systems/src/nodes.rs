@@ -26,7 +26,7 @@ pub struct Nodes {
 }
 
 fn quoted(word: &std::ffi::OsStr) -> String {
-    format!("'{}'", word.to_string_lossy().replace('\'', r"'\''"))
+    shlex::try_quote(&word.to_string_lossy()).expect("paths and arguments have no NUL").into_owned()
 }
 
 impl Nodes {

@@ -130,8 +130,8 @@ pub(super) fn extension(path: &str) -> String {
 
 /// The usual extension of a file with this `#!` line: empty for an interpreter that we do not know, None without the line.
 fn script_extension(head: &[u8]) -> Option<&'static str> {
-    let text = String::from_utf8_lossy(head);
-    let line = text.trim_start_matches('\u{feff}').strip_prefix("#!")?.lines().next().unwrap_or("");
+    let (text, ..) = encoding_rs::UTF_8.decode(head);
+    let line = text.strip_prefix("#!")?.lines().next().unwrap_or("");
     let mut programs = line.split_whitespace().filter(|word| !word.starts_with('-') && !word.contains('='));
     let program = programs.find_map(|word| word.rsplit('/').next().filter(|name| *name != "env")).unwrap_or("");
     Some(match program.trim_end_matches(|c: char| c.is_ascii_digit() || c == '.') {
@@ -142,9 +142,9 @@ fn script_extension(head: &[u8]) -> Option<&'static str> {
     })
 }
 
-/// Text in UTF-16 has zero bytes too, but starts with a byte order mark.
 fn is_binary(head: &[u8]) -> bool {
-    head.contains(&0) && !head.starts_with(b"\xff\xfe") && !head.starts_with(b"\xfe\xff")
+    let (text, ..) = encoding_rs::UTF_8.decode(head);
+    text.contains('\0')
 }
 
 /// Tests get the linter, but need no types.
