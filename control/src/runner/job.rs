@@ -24,7 +24,7 @@ use crate::verdict::{Recorder, Verdicts};
 /// How often the test and the application are polled.
 const POLL: Duration = Duration::from_millis(2);
 /// A run that decides whether a stall is real waits this many times as long as the others.
-const TIMES_AS_PATIENT: u32 = 3;
+const LONGER_WAIT_FACTOR: u32 = 3;
 /// In the first run, an application of `--app` has stalled after this long without progress.
 const FIRST_STALL: Duration = Duration::from_secs(60);
 /// The time that the test gets to check its results once the application is down for good.
@@ -183,13 +183,13 @@ impl Job {
         let (began, mut down_since) = (Instant::now(), None);
         let limit = || match timeout {
             Some(_) => limit,
-            None if trial.schedule().is_clean() && !trial.is_patient() => limit,
-            None => extended(limit, run.fault_at().map(|at| at.saturating_duration_since(began)), trial.is_patient()),
+            None if trial.schedule().is_clean() && !trial.waits_longer() => limit,
+            None => extended(limit, run.fault_at().map(|at| at.saturating_duration_since(began)), trial.waits_longer()),
         };
         // Before its fault, a run can only be slow because the machine is busy.
-        let is_patient = || given_stall.is_none() && (trial.is_patient() || run.fault_at().is_none());
+        let waits_longer = || given_stall.is_none() && (trial.waits_longer() || run.fault_at().is_none());
         let stall = || match run.stall_limit() {
-            Some(stall) if is_patient() => (TIMES_AS_PATIENT * stall).max(timeout.unwrap_or_default()),
+            Some(stall) if waits_longer() => (LONGER_WAIT_FACTOR * stall).max(timeout.unwrap_or_default()),
             Some(stall) => stall,
             None => timeout.or(app.as_ref().map(|_| FIRST_STALL)).unwrap_or_else(limit),
         };
@@ -237,9 +237,9 @@ async fn start_cluster(setup: &Setup) -> anyhow::Result<Arc<ControlService>> {
 
 /// The default time limit for a run that has reached its fault after `until_fault`, or has not reached it yet. The
 /// machine may be busier than in the first run, and the time until the fault shows by how much at least.
-fn extended(limit: Duration, until_fault: Option<Duration>, is_patient: bool) -> Duration {
+fn extended(limit: Duration, until_fault: Option<Duration>, waits_longer: bool) -> Duration {
     let limit = limit.max(TIMES_AS_LONG * until_fault.unwrap_or_default());
-    if is_patient || until_fault.is_none() { limit.saturating_mul(TIMES_AS_PATIENT) } else { limit }
+    if waits_longer || until_fault.is_none() { limit.saturating_mul(LONGER_WAIT_FACTOR) } else { limit }
 }
 
 /// Kills the processes when the run ends or is dropped, although a fault may still refer to them.
@@ -257,8 +257,8 @@ mod tests {
 
     #[test]
     fn a_run_that_is_slow_before_its_fault_gets_more_time() {
-        let limit = |until_fault: Option<u64>, is_patient| {
-            extended(Duration::from_secs(30), until_fault.map(Duration::from_secs), is_patient).as_secs()
+        let limit = |until_fault: Option<u64>, waits_longer| {
+            extended(Duration::from_secs(30), until_fault.map(Duration::from_secs), waits_longer).as_secs()
         };
         assert_eq!([None, Some(2), Some(14)].map(|until_fault| limit(until_fault, false)), [90, 30, 70]);
         assert_eq!([None, Some(2), Some(14)].map(|until_fault| limit(until_fault, true)), [90, 90, 210]);

@@ -70,8 +70,8 @@ impl Trial {
     }
 
     /// Whether the run decides if a stall or a timeout is real, so that it should wait longer than others.
-    pub(crate) fn is_patient(&self) -> bool {
-        self.is_retry || matches!(self.purpose, Purpose::Repeat { is_patient: true })
+    pub(crate) fn waits_longer(&self) -> bool {
+        self.is_retry || matches!(self.purpose, Purpose::Repeat { waits_longer: true })
     }
 }
 
@@ -84,7 +84,7 @@ enum Purpose {
     /// The first run of a schedule.
     Try,
     /// The schedule has failed before.
-    Repeat { is_patient: bool },
+    Repeat { waits_longer: bool },
     /// A kill before the first commit, whose outcome the diagnosis of this other schedule needs.
     Redelivery(Schedule),
 }

@@ -37,9 +37,9 @@ pub(crate) fn judge(records: &Records, written: &Report, read: &Report, expected
     }
     check_ranges(records, read, expected)?;
 
-    let promise = Guarantee { durable: true, no_duplicates: expected.once, in_order: true };
+    let guarantee = Guarantee { durable: true, no_duplicates: expected.once, in_order: true };
     let mut history = History::default();
-    let producer = history.producer(promise);
+    let producer = history.producer(guarantee);
     for (number, offset) in settled.into_iter().enumerate() {
         let value = number.to_string().into();
         let sent = history.sent(producer, records.partition(number), value).map_err(|e| e.to_string())?;

@@ -156,12 +156,12 @@ pub(crate) fn markdown(rows: &[Row]) -> String {
         let _ = writeln!(text, "|---|{}", "---|".repeat(COMPRESSIONS.len()));
         for row in rows {
             let cells: Vec<String> = COMPRESSIONS.iter().map(|c| cell_text(row, scenario, c)).collect();
-            let promise = match (scenario, row.client.sends) {
+            let guarantee = match (scenario, row.client.sends) {
                 (Scenario::Kill, Sends::Idempotent) => ", idempotent",
                 (Scenario::Kill, Sends::AtLeastOnce) => ", at least once",
                 (Scenario::Steady, _) => "",
             };
-            let _ = writeln!(text, "| {}{promise} | {} |", row.client.name, cells.join(" | "));
+            let _ = writeln!(text, "| {}{guarantee} | {} |", row.client.name, cells.join(" | "));
         }
         text.push('\n');
     }

@@ -161,7 +161,7 @@ impl<'a> Case<'a> {
     fn why_unwritten(&self, attempt: &Attempt, commit: Option<&Commit>) -> (Cause, String) {
         let (history, client) = (&self.run.history, client_named(&attempt.client));
         let has_failed = attempt.error != Some(0);
-        let fate = outcome(attempt.error);
+        let result = outcome(attempt.error);
         // A crash explains a write that was under way, but not one whose error the application had got.
         let was_under_way = attempt.error.is_none() || !history.is_committed(attempt.transaction) && !has_failed;
         let killed = self.crash().filter(|crash| was_under_way && *crash >= attempt.began && self.run.kills > 0);
@@ -187,9 +187,9 @@ impl<'a> Case<'a> {
                 (cause::ABORTED, "Its transaction was not committed, and it was never sent again.".into())
             }
             Some(_) if has_failed => {
-                (cause::PARTIAL_TRANSACTION, format!("Its write {fate}, but {client} committed the transaction."))
+                (cause::PARTIAL_TRANSACTION, format!("Its write {result}, but {client} committed the transaction."))
             }
-            None if has_failed => (cause::FAILED_WRITE, format!("Its write {fate}, and it was never sent again.")),
+            None if has_failed => (cause::FAILED_WRITE, format!("Its write {result}, and it was never sent again.")),
             None if attempt.acks == 1 && NEW_LEADER.iter().any(|fault| self.schedule.has(*fault)) => {
                 (cause::UNREPLICATED, "With acks=1, the leader acknowledged it before any follower had it.".into())
             }

@@ -111,8 +111,8 @@ impl<'a> Case<'a> {
         } else if has_crashed {
             (cause::RESENT_WRITE, "The application crashed after the first write, and sent the record again.".into())
         } else if first.error != Some(0) && !first.is_idempotent {
-            let fate = outcome(first.error);
-            (cause::RETRIED_WRITE, format!("Its first write took effect but {fate}, and {client} is not idempotent."))
+            let result = outcome(first.error);
+            (cause::RETRIED_WRITE, format!("Its first write took effect but {result}, and {client} is not idempotent."))
         } else {
             (cause::RESENT_WRITE, format!("Its first write took effect, and {client} sent it again as a new record."))
         };

@@ -29,10 +29,10 @@ const BREAK_A_PRODUCER: [ResponseError; 7] = [
 
 impl Refusal {
     pub(super) fn words(&self) -> String {
-        let (api, client, fate) = (api_name(self.api), client_named(&self.client), outcome(self.error));
+        let (api, client, result) = (api_name(self.api), client_named(&self.client), outcome(self.error));
         match self.times {
-            1 => format!("{api} of {client} {fate}."),
-            times => format!("{api} of {client} {fate}, the last of {times} failures in a row."),
+            1 => format!("{api} of {client} {result}."),
+            times => format!("{api} of {client} {result}, the last of {times} failures in a row."),
         }
     }
 }

@@ -186,11 +186,11 @@ impl Planner {
         let Observed { is_cut_short, app_end, history, series, .. } = &suspect.first.observed;
         let has_only_kafka = series.iter().all(|seen| !seen.series.is_outside());
         let is_final = failure.kind == FailureKind::Lost && !history.commits.is_empty() && has_only_kafka;
-        let is_patient = *is_cut_short && !is_final && app_end.is_none() && self.options.stall.is_none();
-        if is_known || (self.options.only.is_some() && !is_patient) {
+        let waits_longer = *is_cut_short && !is_final && app_end.is_none() && self.options.stall.is_none();
+        if is_known || (self.options.only.is_some() && !waits_longer) {
             self.conclude(schedule, Repeats::Failed);
         } else {
-            self.run_next(schedule, Purpose::Repeat { is_patient });
+            self.run_next(schedule, Purpose::Repeat { waits_longer });
         }
     }
 
@@ -201,7 +201,7 @@ impl Planner {
             _ if self.options.only.is_some() => {
                 self.conclude(schedule, if has_failed { Repeats::Failed } else { Repeats::Mixed })
             }
-            (..REPEATS, _) => self.run_next(schedule, Purpose::Repeat { is_patient: false }),
+            (..REPEATS, _) => self.run_next(schedule, Purpose::Repeat { waits_longer: false }),
             (_, 0) => self.conclude(schedule, Repeats::Passed),
             (_, failed) => {
                 self.run_next(Schedule::default(), Purpose::Control);
