@@ -67,7 +67,7 @@ pub(crate) fn check(program: &Path, places: &Places) -> anyhow::Result<bool> {
             println!("| {source} | {name} | {settings} | {acks} | {is_idempotent} | {writes_twice} | {verdict} |");
             if !faults.is_empty() {
                 good = false;
-                crate::print_result(&name, false, &faults, begun.elapsed().as_secs_f64());
+                crate::harness::print_result(&name, false, &faults, begun.elapsed().as_secs_f64());
             }
         }
     }

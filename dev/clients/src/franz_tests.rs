@@ -9,9 +9,9 @@ use std::time::Instant;
 use anyhow::Context as _;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
-use crate::judge_traces_if_small;
 use crate::security::{Listener, Node, PASSWORD, USER};
 use crate::table::Summary;
+use crate::traces::judge_traces_if_small;
 
 /// The tests to run. Each copies records through a chain of groups whose members join and leave.
 pub(crate) const TESTS: [&str; 2] = ["TestTxnEtl", "TestGroupETL"];

@@ -326,3 +326,16 @@ async fn poll(
     lock(polled).see(&acknowledged, found);
     Ok(())
 }
+
+/// Short session timeouts, so that silent members are detected soon in both protocols. `--test-timeouts` removes the
+/// initial rebalance delay.
+pub(crate) fn group_config() -> Vec<(String, String)> {
+    let session = SESSION.as_millis();
+    let mut config = Vec::new();
+    for (key, value) in [("session.timeout.ms", session), ("heartbeat.interval.ms", session / 10)] {
+        // Set both the default and the minimum.
+        config.push((format!("group.consumer.{key}"), value.to_string()));
+        config.push((format!("group.consumer.min.{key}"), value.to_string()));
+    }
+    config
+}

@@ -23,8 +23,9 @@ use anyhow::Context as _;
 use bellwether_kafka::Kafka;
 use bellwether_testing::Broker;
 
+use crate::harness::{Harness, print_result};
+use crate::parallel::run_parallel;
 use crate::table::Summary;
-use crate::{Harness, print_result, run_parallel};
 use clusters::Apache;
 pub(crate) use examples::EXAMPLES;
 use examples::Example;

@@ -1,5 +1,6 @@
 //! Installs the client programs. All downloads and builds go into the target directory.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -7,8 +8,9 @@ use std::process::Command;
 use anyhow::{Context as _, bail, ensure};
 use bellwether_model_tests::venv;
 
-use crate::catalog::{Client, Kind};
+use crate::catalog::{self, Client, Kind};
 use crate::franz_tests::Suite;
+use crate::parallel::run_parallel;
 
 /// The command that starts a client's program, without the program's own arguments.
 #[derive(Clone, Debug)]
@@ -246,6 +248,26 @@ pub(crate) fn run(command: &mut Command) -> anyhow::Result<()> {
         bail!("{command:?} failed ({}):\n{}", output.status, lines[lines.len().saturating_sub(20)..].join("\n"));
     }
     Ok(())
+}
+
+/// Installs all required clients, two in parallel, including their readers and the writer for groups.
+pub(crate) fn install_all(
+    clients: &[&'static Client],
+    places: &Places,
+) -> anyhow::Result<BTreeMap<&'static str, Installed>> {
+    let mut needed: Vec<&'static Client> = clients.to_vec();
+    for other in clients.iter().filter_map(|client| client.read_by).chain([catalog::WRITER]) {
+        if !needed.iter().any(|client| client.name == other) {
+            needed.extend(catalog::named(other));
+        }
+    }
+    // Start with the slowest: Go compiles for most of a minute.
+    needed.sort_by_key(|client| !matches!(client.kind, Kind::Go { .. }));
+    let done = run_parallel(needed, 2, |client| {
+        let outcome = install(client, places).with_context(|| format!("cannot install {}", client.name));
+        Ok((client.name, outcome?))
+    });
+    done.into_iter().collect()
 }
 
 #[cfg(test)]

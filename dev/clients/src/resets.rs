@@ -14,13 +14,15 @@ use anyhow::{Context as _, bail, ensure};
 use bellwether_testing::{Broker, Builder, Fault, Until};
 use bellwether_workload::ports::Ports;
 
+use crate::PARTITIONS;
 use crate::catalog::{CLIENTS, CLIENTS_GATE, Client, Protocol};
-use crate::install::{Installed, Places};
+use crate::harness::print_result;
+use crate::install::{Installed, Places, install_all};
+use crate::parallel::run_parallel;
 use crate::plan::Args;
 use crate::program::Program;
 use crate::report::Event;
 use crate::schedules::{SIZE, records};
-use crate::{PARTITIONS, install_all, print_result, run_parallel};
 
 const TOPIC: &str = "orders";
 /// Enough records to reach most partitions.

@@ -17,10 +17,11 @@ use regex_automata::meta::Regex;
 
 use crate::catalog::Client;
 use crate::install::Installed;
+use crate::parallel::{block_on, run_parallel};
 use crate::program::Program;
 use crate::report::{Records, Refusal};
 use crate::scenario::{Bench, Cell};
-use crate::{SIZE, block_on, run_parallel, values_of};
+use crate::values::{SIZE, values_of};
 
 pub(crate) use node::{Certificates, Listener, Node, PASSWORD, USER};
 pub(crate) use table::{Row, markdown};
@@ -199,7 +200,7 @@ impl Run<'_> {
             row.seconds = begun.elapsed().as_secs_f64();
             std::fs::write(self.dir.join(format!("{}.errors", client.name)), row.errors())?;
             let summary = row.summary();
-            crate::print_result(&summary.name, summary.good(), &summary.faults(), summary.seconds);
+            crate::harness::print_result(&summary.name, summary.good(), &summary.faults(), summary.seconds);
             Ok(row)
         };
         clients.iter().copied().map(row).collect()

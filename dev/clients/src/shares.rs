@@ -11,13 +11,14 @@ use anyhow::{Context as _, bail, ensure};
 use bellwether_client::{Client as Admin, ClientConfig, LATEST, Topic};
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
+use crate::PARTITIONS;
 use crate::install::Installed;
 use crate::page::Entry;
 use crate::program::Program;
 use crate::report::{Records, Report};
 use crate::table::Summary;
+use crate::traces::judge_traces;
 use crate::transactions::{INPUT, Input, WAIT_TIMEOUT, leader};
-use crate::{PARTITIONS, judge_traces};
 use judge::{Counts, judge};
 
 const GROUP: &str = "workers";

@@ -15,11 +15,13 @@ use bellwether_client::{Client as Admin, ClientConfig, LATEST, Topic};
 use bellwether_trace::NodeId;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
+use crate::PARTITIONS;
 use crate::catalog::{Client, Processing};
+use crate::groups::group_config;
 use crate::install::Installed;
 use crate::program::Program;
 use crate::report::{Output, Records};
-use crate::{PARTITIONS, group_config, judge_traces};
+use crate::traces::judge_traces;
 pub(crate) use input::{Input, line};
 use judge::{Counts, Expected, Readings, judge};
 use processors::Processors;

@@ -54,7 +54,7 @@ impl Apache {
         for (node, address) in (1..).zip(&brokers) {
             launcher.wait_until(node, deadline, || TcpStream::connect(address).is_ok())?;
         }
-        crate::block_on(async {
+        crate::parallel::block_on(async {
             let client = bellwether_client::Client::connect(&brokers, Default::default()).await?;
             Ok(client.wait_for_brokers(NODES.into()).await?)
         })?;

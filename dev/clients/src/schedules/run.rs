@@ -17,15 +17,16 @@ use super::TOPIC;
 use super::admin::{Admin, OFFSETS, TRANSACTION_STATE, until};
 use super::application::{Application, Batch};
 use super::brokers::Brokers;
+use super::excuses::{Excuses, Restart};
 use super::group::Group;
 use super::history::{Deletion, Role};
 use super::judge::{Failure, Kind, judge};
-use super::schedule::{Cluster, End, Library, Load, Membership, MetadataAge, Producer, Protocol, Schedule, Step};
+use super::schedule::{Cluster, End, Load, Membership, Schedule, Step};
 use super::state::{FIRST_MEMBERS, PARTITIONS, State};
 use super::timeouts::{STALL, session};
 use crate::install::Installed;
-use crate::judge_traces;
 use crate::report::Records;
+use crate::traces::judge_traces;
 
 /// A producer has failed for good if this many batches fail in a row, half a second apart.
 const MOST_FAILED_BATCHES: u32 = 30;
@@ -189,13 +190,11 @@ impl<'b> Run<'_, 'b> {
 
     /// Also restarts the clients that, depending on timing, cannot go on afterwards, even on Apache Kafka.
     async fn recreate_topic(&self) -> anyhow::Result<()> {
-        let Schedule { client, producer, load, .. } = *self.schedule;
-        let must_restart_producer = match client {
-            // Unless it sees the topic missing, it ignores new leaders whose epochs are below those that it knows.
-            Library::ConfluentKafka => self.state.nodes > 1 && self.admin().has_changed_a_leader().await?,
-            // An open transaction ends with a marker in the new topic, which then expects sequence number 0.
-            Library::Aiokafka | Library::Kafkajs => producer == Producer::Transactional && load == Load::Steady,
-            Library::Java | Library::FranzGo => false,
+        let restart = self.excuse(|excuses| excuses.producer_after_recreation());
+        let must_restart_producer = match restart {
+            Restart::Never => false,
+            Restart::IfALeaderHasChanged => self.admin().has_changed_a_leader().await?,
+            Restart::Always => true,
         };
         self.begin_deletion(&Step::RecreateTopic);
         self.admin().delete_topic().await?;
@@ -203,7 +202,7 @@ impl<'b> Run<'_, 'b> {
         if must_restart_producer {
             self.restart_client(Role::Producer, End::Kill).await?;
         }
-        if client == Library::ConfluentKafka {
+        if self.excuse(|excuses| excuses.members_may_miss_a_recreation()) {
             self.restart_members().await?;
         }
         Ok(())
@@ -219,8 +218,7 @@ impl<'b> Run<'_, 'b> {
     async fn end_deletion(&self) -> anyhow::Result<()> {
         self.admin().grow_topic(self.state.partitions).await?;
         self.application.borrow_mut().history.end_deletion();
-        // On any broker, franz-go refuses a topic whose id has changed, and leaves the rest to the application.
-        if self.schedule.client == Library::FranzGo {
+        if self.excuse(|excuses| excuses.refuses_a_new_topic_id()) {
             self.restart_client(Role::Producer, End::Kill).await?;
             self.restart_members().await?;
         }
@@ -236,10 +234,7 @@ impl<'b> Run<'_, 'b> {
 
     async fn write_too_large(&self) -> anyhow::Result<()> {
         self.send(Batch::TOO_LARGE).await?;
-        // aiokafka does not take back the sequence number of a refused record. If the partition has an earlier record
-        // of the producer, any broker then refuses the next ones.
-        let has_written = self.application.borrow().history.sent.iter().any(|sent| matches!(sent.result, Some(Ok(_))));
-        if self.schedule.client == Library::Aiokafka && has_written {
+        if self.excuse(|excuses| excuses.keeps_a_refused_sequence_number()) {
             self.restart_client(Role::Producer, End::Kill).await?;
         }
         Ok(())
@@ -269,16 +264,11 @@ impl<'b> Run<'_, 'b> {
         self.application.borrow_mut().end(role, end)?;
         let kind = if role == Role::Producer { Kind::ProducerStalls } else { Kind::GroupStalls };
         match self.wait(kind, &format!("{role} does not close"), |application| !application.runs(role)).await {
-            Err(_) if self.may_spin_as_it_closes(role) => self.application.borrow_mut().end(role, End::Kill),
+            Err(_) if self.excuse(|excuses| excuses.may_spin_as_it_closes(role)) => {
+                self.application.borrow_mut().end(role, End::Kill)
+            }
             waited => waited,
         }
-    }
-
-    /// A member of KafkaJS replaces its fetchers when it learns that a broker has left or returned. If it is closed just
-    /// then, the new fetchers loop forever.
-    fn may_spin_as_it_closes(&self, role: Role) -> bool {
-        let brokers_have_changed = self.state.nodes > 1 && !self.application.borrow().history.broker_exits.is_empty();
-        self.schedule.client == Library::Kafkajs && role != Role::Producer && brokers_have_changed
     }
 
     /// Gives the producer a batch, and waits for the results. The records have none if the producer exits.
@@ -327,7 +317,7 @@ impl<'b> Run<'_, 'b> {
             // The partitions of a static member wait for its return.
             return Ok(());
         }
-        let assigns_new_partitions = self.assigns_new_partitions();
+        let assigns_new_partitions = self.excuse(|excuses| excuses.assigns_new_partitions());
         let has_read = |application: &Application<'_>| {
             let unread = application.history.unread_partitions(&batch);
             unread.iter().all(|partition| *partition >= PARTITIONS && !assigns_new_partitions)
@@ -336,7 +326,7 @@ impl<'b> Run<'_, 'b> {
         let had_load = std::mem::replace(&mut self.application.borrow_mut().has_load, true);
         let wait_until_read = || self.wait(Kind::GroupStalls, "it does not read every partition", has_read);
         match wait_until_read().await {
-            Err(_) if self.waits_for_the_metadata_age() || self.gave_up_on_its_offsets() => {
+            Err(_) if self.must_restart_stalled_members() => {
                 self.restart_members().await?;
                 wait_until_read().await?;
             }
@@ -346,28 +336,14 @@ impl<'b> Run<'_, 'b> {
         Ok(())
     }
 
-    /// aiokafka does not refresh its metadata when ListOffsets fails at a former leader, nor when the group has
-    /// rebalanced without partitions because the topic was missing.
-    fn waits_for_the_metadata_age(&self) -> bool {
-        const SIGNS: [&str; 3] = ["Failed fetch offsets", "not found in cluster metadata", "No partition metadata"];
+    fn must_restart_stalled_members(&self) -> bool {
         let errors = self.application.borrow().last_errors(|role| role != Role::Producer);
-        (self.schedule.client, self.schedule.metadata_age) == (Library::Aiokafka, MetadataAge::Default)
-            && SIGNS.iter().any(|sign| errors.contains(sign))
+        self.excuse(|excuses| excuses.may_stop_reading(&errors))
     }
 
-    /// librdkafka does not retry OffsetFetch if the coordinator has moved since the assignment. The member then reads
-    /// none of its new partitions.
-    fn gave_up_on_its_offsets(&self) -> bool {
-        let errors = self.application.borrow().last_errors(|role| role != Role::Producer);
-        errors.split("; ").any(|error| error.contains("Failed to fetch committed") && error.contains("NOT_COORDINATOR"))
-    }
-
-    /// Whether the group is sure to assign added partitions. In a classic group, the leader must see them appear in its
-    /// metadata, and a static leader that has been restarted may not.
-    fn assigns_new_partitions(&self) -> bool {
-        let Schedule { protocol, members, metadata_age, .. } = *self.schedule;
-        let has_returned = members == Membership::Static && self.application.borrow().history.has_restarted_a_member();
-        protocol == Protocol::Consumer || (metadata_age == MetadataAge::Short && !has_returned)
+    /// Asks for an excuse, given the history so far.
+    fn excuse<T>(&self, ask: impl FnOnce(&Excuses<'_>) -> T) -> T {
+        ask(&Excuses { schedule: self.schedule, history: &self.application.borrow().history })
     }
 
     /// Waits for a condition of the clients. If that takes too long, they stall, and `what` says how.
