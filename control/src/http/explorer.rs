@@ -43,7 +43,8 @@ async fn ask(explorer: SocketAddr, method: &Method, uri: &Uri) -> anyhow::Result
     let stream = TcpStream::connect(explorer).await?;
     let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
     tokio::spawn(connection);
-    let request = Request::builder().method(method).uri(uri).header(header::HOST, explorer.to_string());
+    let request = Request::builder().method(method).uri(uri);
+    let request = request.header(header::HOST, explorer.to_string()).header(header::CONTENT_LENGTH, 0);
     let response = sender.send_request(request.body(Body::empty())?).await?;
     let status = response.status();
     Ok((status, to_bytes(Body::new(response.into_body()), usize::MAX).await?))

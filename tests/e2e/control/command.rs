@@ -109,6 +109,16 @@ fn a_verdict_decides_the_exit_code() {
 }
 
 #[test]
+fn a_verdict_lists_what_is_not_guaranteed_or_says_that_it_cannot() {
+    let listed = json!({"ok": true, "not_guaranteed": [{"topic": "orders", "id": "a", "why": "one replica"}]});
+    let (_, stdout, _) = fault(&serve_once(&listed.to_string()).0, "verdict");
+    assert_eq!(stdout, "not guaranteed for orders: a: one replica\n");
+
+    let (_, stdout, _) = fault(&serve_once(r#"{"ok":true}"#).0, "verdict");
+    assert!(stdout.contains("this broker is of another version"), "{stdout}");
+}
+
+#[test]
 fn a_verdict_and_a_state_open_with_what_is_wrong() {
     let finding = json!([{"kind": "appended-twice", "why": "x"}]);
     let partitions = json!([{"leader": null}, {"leader": 1, "isr": [1], "replicas": [1, 2]}]);

@@ -217,3 +217,12 @@ fn the_response_to_a_post_ends_with_its_body() {
     assert_eq!(connection.after(b"", b"1\r\nx\r\n0\r\n\r\n"), Reply::Complete);
     assert_eq!(Labeller::default().after(b"\x16\x03\x01", b"\x16"), Reply::Unknown);
 }
+
+#[test]
+fn sql_in_an_unknown_protocol_is_named_by_its_verb_and_never_by_its_data() {
+    let name = |request: &[u8]| sql::in_unknown_protocol(request).map(|statement| statement.name());
+    assert_eq!(name(b"\x01\0\0\0insert into public.charges(id) values (1)").unwrap(), "INSERT-charges");
+    // The `A` is the last byte of the statement's length.
+    assert_eq!(name(b"\x01\0\0\0AUPDATE offsets SET next = 7\0").unwrap(), "UPDATE-offsets");
+    assert_eq!(name(b"\x01\0\0\0hunter2\0"), None);
+}

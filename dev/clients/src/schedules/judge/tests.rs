@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use super::super::history::{Deletion, Description, Listed, Sent};
 use super::super::schedule::tests::with_steps;
-use super::super::schedule::{Library, Producer, Protocol, Step};
+use super::super::schedule::{Library, Producer, Protocol};
 use super::*;
 
 const MEMBER: Role = Role::Member(1);
