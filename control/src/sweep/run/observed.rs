@@ -18,7 +18,6 @@ use crate::sweep::leaders::RECOVERS;
 use crate::sweep::progress::Pace;
 use crate::sweep::schedule::Series;
 use crate::sweep::writes::Writes;
-use crate::target::Target as _;
 
 /// The most topics that are read for a diagnosis.
 const TOPICS: usize = 100;
