@@ -6,6 +6,7 @@ use std::str::FromStr;
 pub use bellwether_java::order::{DEFAULT_CAPACITY, combine, entity_hash, hash, map_order};
 use regex_automata::meta::Regex;
 use regex_automata::util::syntax;
+use time::{Date, Month, PrimitiveDateTime, Time};
 
 use crate::failure::{Outcome, throw};
 
@@ -67,32 +68,29 @@ pub fn whole_pattern(text: &str) -> Result<Regex, String> {
 
 /// `Utils.getDateTime`, in ms since 1970: `YYYY-MM-DDThh:mm:ss.sss`, in UTC unless an offset follows.
 pub fn date_time(text: &str) -> Option<i64> {
-    let (date, time) = text.split_once('T')?;
-    let (time, zone) = time.split_at(time.find(['+', '-', 'Z']).unwrap_or(time.len()));
-    let (time, millisecond) = time.split_once('.')?;
-    let fields = date.split('-').chain(time.split(':')).chain([millisecond]);
-    let fields: Vec<i64> = fields.map(|field| field.parse::<u16>().ok().map(i64::from)).collect::<Option<_>>()?;
-    let [year, month @ 1..=12, day @ 1..=31, hour @ ..24, minute @ ..60, second @ ..60, millisecond @ ..1000] =
-        fields[..]
-    else {
-        return None;
-    };
-    // Days from 1970 to the first of a month. The year begins in March here, so that a leap day is its last.
-    let first_of = |month: i64| {
-        let (year, month) = if month < 3 { (year - 1, month + 9) } else { (year, month - 3) };
-        year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 - 719_468
-    };
-    let days = Some(first_of(month) + day - 1).filter(|days| *days < first_of(month + 1))?;
-    let east = match zone {
-        "" | "Z" => 0,
-        _ => {
-            // Kafka tries the form +hh:mm, and then +hh, which ignores what follows it.
-            let minutes = zone.get(3..).and_then(|rest| rest.strip_prefix(':')?.parse::<u8>().ok()).unwrap_or(0);
-            let minutes = i64::from(zone.get(1..3)?.parse::<u8>().ok()?) * 60 + i64::from(minutes);
-            if zone.starts_with('-') { -minutes } else { minutes }
-        }
-    };
-    Some((((days * 24 + hour) * 60 + minute - east) * 60 + second) * 1000 + millisecond)
+    let (date, rest) = text.split_once('T')?;
+    let (clock, zone) = rest.split_at(rest.find(['+', '-', 'Z']).unwrap_or(rest.len()));
+    // Java reads the digits after the point as a number of milliseconds, and not as a fraction.
+    let (clock, millisecond) = clock.split_once('.')?;
+    let [year, month, day] = date.split('-').collect::<Vec<_>>().try_into().ok()?;
+    let [hour, minute, second] = clock.split(':').collect::<Vec<_>>().try_into().ok()?;
+    let month = Month::try_from(month.parse::<u8>().ok()?).ok()?;
+    let date = Date::from_calendar_date(year.parse().ok()?, month, day.parse().ok()?).ok()?;
+    let clock = Time::from_hms(hour.parse().ok()?, minute.parse().ok()?, second.parse().ok()?).ok()?;
+    let clock = clock.replace_millisecond(millisecond.parse().ok()?).ok()?;
+    let seconds = PrimitiveDateTime::new(date, clock).assume_utc().unix_timestamp() - minutes_east(zone)? * 60;
+    Some(seconds * 1000 + i64::from(clock.millisecond()))
+}
+
+/// The offset of a time zone from UTC. Kafka tries the form +hh:mm, and then +hh, which ignores what follows it.
+fn minutes_east(zone: &str) -> Option<i64> {
+    if matches!(zone, "" | "Z") {
+        return Some(0);
+    }
+    let hours: u8 = zone.get(1..3)?.parse().ok()?;
+    let minutes: u8 = zone.get(3..).and_then(|rest| rest.strip_prefix(':')?.parse().ok()).unwrap_or(0);
+    let offset = i64::from(hours) * 60 + i64::from(minutes);
+    Some(if zone.starts_with('-') { -offset } else { offset })
 }
 
 /// `System.currentTimeMillis`.
@@ -128,6 +126,9 @@ mod tests {
             "2024-02-29T09:00:00.005-03",
         ];
         assert_eq!(same.map(date_time), [Some(1_709_208_000_005); 4]);
+        assert_eq!(date_time("1969-12-31T23:59:59.999"), Some(-1));
+        assert_eq!(date_time("9999-12-31T23:59:59.999-01"), Some(253_402_304_399_999));
+        assert_eq!(date_time("10000-01-01T00:00:00.000"), Some(253_402_300_800_000));
         let wrong = ["2023-02-29T12:00:00.000", "2024-01-01T12:00:00", "2024-01-01", "2024-01-01T24:00:00.000", "T.+é"];
         assert_eq!(wrong.map(date_time), [None; 5]);
     }

@@ -3,6 +3,8 @@
 use std::fmt;
 use std::str::FromStr;
 
+use base64::Engine as _;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 
 /// A node's id, as in `node.id`, for brokers and controllers.
@@ -12,17 +14,14 @@ pub type NodeId = i32;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct TopicId(pub u128);
 
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+/// The length of a topic id as text.
+const TEXT_LENGTH: usize = 22;
 
 impl fmt::Display for TopicId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // 128 bits in 22 characters of 6 bits: the last one has 2 bits and 4 zeros.
-        for i in 0..22u32 {
-            let sextet = if i < 21 { self.0 >> (122 - 6 * i) } else { self.0 << 4 };
-            let c = ALPHABET[(sextet & 63) as usize];
-            write!(f, "{}", c as char)?;
-        }
-        Ok(())
+        let mut text = [0; TEXT_LENGTH];
+        BASE64_URL_SAFE_NO_PAD.encode_slice(self.0.to_be_bytes(), &mut text).map_err(|_| fmt::Error)?;
+        f.write_str(str::from_utf8(&text).map_err(|_| fmt::Error)?)
     }
 }
 
@@ -36,22 +35,11 @@ impl FromStr for TopicId {
     type Err = String;
 
     fn from_str(s: &str) -> Result<Self, String> {
-        let bad = || format!("'{s}' is not a topic id (22 characters of URL-safe base64)");
-        if s.len() != 22 {
-            return Err(bad());
+        let mut bytes = [0; 16];
+        match BASE64_URL_SAFE_NO_PAD.decode_slice(s, &mut bytes) {
+            Ok(16) => Ok(TopicId(u128::from_be_bytes(bytes))),
+            _ => Err(format!("'{s}' is not a topic id (22 characters of URL-safe base64)")),
         }
-        let mut id = 0u128;
-        for (i, c) in s.bytes().enumerate() {
-            let sextet = ALPHABET.iter().position(|a| *a == c).ok_or_else(bad)? as u128;
-            if i < 21 {
-                id = id << 6 | sextet;
-            } else if sextet & 15 == 0 {
-                id = id << 2 | sextet >> 4;
-            } else {
-                return Err(bad());
-            }
-        }
-        Ok(TopicId(id))
     }
 }
 
@@ -115,6 +103,21 @@ mod tests {
         fn a_partition_parses_back_to_the_same_value(topic: u128, partition in 0i32..) {
             let tp = TopicPartition { topic: TopicId(topic), partition };
             prop_assert_eq!(tp.to_string().parse::<TopicPartition>(), Ok(tp));
+        }
+    }
+
+    #[test]
+    fn topic_ids_are_written_as_in_kafka() {
+        assert_eq!(TopicId(1).to_string(), "AAAAAAAAAAAAAAAAAAAAAQ");
+        assert_eq!(TopicId(u128::MAX).to_string(), "_____________________w");
+    }
+
+    #[test]
+    fn a_topic_id_has_22_characters_and_no_padding() {
+        for bad in
+            ["AAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAQ==", "/AAAAAAAAAAAAAAAAAAAAQ"]
+        {
+            assert!(bad.parse::<TopicId>().is_err(), "{bad}");
         }
     }
 

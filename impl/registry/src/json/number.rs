@@ -90,13 +90,14 @@ impl Decimal {
     pub(crate) fn is_multiple_of(&self, divisor: &Decimal) -> bool {
         // Each zero adds the factors 2 and 5, and a divisor of 128 bits cannot need more of them than this.
         const MOST_ZEROS: usize = 128;
-        let remainder = || {
-            let zeros = usize::try_from(self.power - divisor.power).ok()?.min(MOST_ZEROS);
-            let divisor: u128 = divisor.digits.parse().ok()?;
-            let mut digits = self.digits.bytes().map(|digit| digit - b'0').chain(std::iter::repeat_n(0, zeros));
-            digits.try_fold(0_u128, |rest, digit| rest.checked_mul(10)?.checked_add(digit.into())?.checked_rem(divisor))
-        };
-        self.digits.is_empty() || remainder() == Some(0)
+        if self.digits.is_empty() {
+            return true;
+        }
+        // Both numbers are scaled so that the divisor is an integer. If this one is then a fraction, it is no multiple.
+        let Ok(zeros) = usize::try_from(self.power - divisor.power) else { return false };
+        let Ok(divisor) = divisor.digits.parse() else { return false };
+        let dividend = self.digits.clone() + &"0".repeat(zeros.min(MOST_ZEROS));
+        remainder(&dividend, divisor) == Some(0)
     }
 
     pub(crate) fn compare(&self, other: &Decimal) -> Ordering {
@@ -104,6 +105,15 @@ impl Decimal {
         let size = places(self).cmp(&places(other)).then_with(|| self.digits.cmp(&other.digits));
         self.sign().cmp(&other.sign()).then(if self.is_negative { size.reverse() } else { size })
     }
+}
+
+/// Long division of decimal digits. `None` if the divisor is zero, or so large that a step overflows.
+fn remainder(digits: &str, divisor: u128) -> Option<u128> {
+    let mut rest = 0_u128;
+    for digit in digits.bytes() {
+        rest = rest.checked_mul(10)?.checked_add(u128::from(digit - b'0'))?.checked_rem(divisor)?;
+    }
+    Some(rest)
 }
 
 impl<T: Into<i128>> From<T> for Number {

@@ -1,5 +1,8 @@
 //! Shows the values of Avro's logical types as text. A value that is out of range keeps its underlying type.
 
+use num_bigint::{BigInt, Sign};
+use time::OffsetDateTime;
+
 use super::Kind;
 use crate::json::Json;
 
@@ -76,13 +79,8 @@ impl Logical {
 
 /// The date that is `days` after the start of 1970, if its year is from 1 to 9999.
 fn date(days: i64) -> Option<String> {
-    // These years begin in March, so that a leap day is the last day of its year.
-    let start_of = |year: i64| year * 365 + year / 4 - year / 100 + year / 400;
-    let days = (-719_162..=2_932_896).contains(&days).then(|| days + 719_468)?;
-    let year = (0..=days / 365).rfind(|&year| start_of(year) <= days)?;
-    let day = days - start_of(year);
-    let month = (5 * day + 2) / 153;
-    Some(format!("{:04}-{:02}-{:02}", year + month / 10, (month + 2) % 12 + 1, day - (153 * month + 2) / 5 + 1))
+    let date = OffsetDateTime::from_unix_timestamp(days.checked_mul(SECONDS_PER_DAY)?).ok()?.date();
+    (1..=9999).contains(&date.year()).then(|| date.to_string())
 }
 
 fn time(number: i64, digits: u32) -> Option<String> {
@@ -93,24 +91,38 @@ fn time(number: i64, digits: u32) -> Option<String> {
 
 /// The bytes are a big-endian integer in two's complement.
 fn decimal(bytes: &[u8], scale: usize) -> Option<String> {
-    let negative = *bytes.first()? >= 0x80;
-    // The least significant digit comes first.
-    let mut digits = vec![0; scale + 1];
-    for (position, &byte) in bytes.iter().enumerate() {
-        let mut carry = if negative { u32::from(!byte) + u32::from(position + 1 == bytes.len()) } else { byte.into() };
-        for digit in &mut digits {
-            carry += *digit * 256;
-            (*digit, carry) = (carry % 10, carry / 10);
-        }
-        while carry > 0 {
-            digits.push(carry % 10);
-            carry /= 10;
-        }
+    if bytes.is_empty() {
+        return None;
     }
-    let mut text = String::from(if negative { "-" } else { "" });
-    text.extend(digits.iter().rev().filter_map(|&digit| char::from_digit(digit, 10)));
+    let number = BigInt::from_signed_bytes_be(bytes);
+    let sign = if number.sign() == Sign::Minus { "-" } else { "" };
+    let mut text = format!("{sign}{:0width$}", number.magnitude(), width = scale + 1);
     if scale > 0 {
         text.insert(text.len() - scale, '.');
     }
     Some(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_date_has_a_year_from_1_to_9999() {
+        assert_eq!(date(-719_162).as_deref(), Some("0001-01-01"));
+        assert_eq!(date(19_782).as_deref(), Some("2024-02-29"));
+        assert_eq!(date(2_932_896).as_deref(), Some("9999-12-31"));
+        assert_eq!([i64::MIN, -719_163, 2_932_897, i64::MAX].map(date), [None, None, None, None]);
+    }
+
+    #[test]
+    fn a_decimal_has_a_digit_before_its_point_and_a_limited_size() {
+        let show = |bytes: &[u8], scale| Logical::Decimal { scale }.show_bytes(bytes);
+        assert_eq!(show(&[0], 0).as_deref(), Some("0"));
+        assert_eq!(show(&[0xff], 2).as_deref(), Some("-0.01"));
+        assert_eq!(show(&[0x80, 0], 2).as_deref(), Some("-327.68"));
+        assert_eq!(show(&[], 0), None);
+        assert_eq!(show(&[1; MAX_DECIMAL + 1], 0), None);
+        assert_eq!(show(&[1], MAX_DECIMAL + 1), None);
+    }
 }
