@@ -16,6 +16,7 @@ use crate::server::log_of;
 /// An answer, and the topics that it applies to.
 #[derive(Clone, Copy)]
 pub struct Scoped<'a> {
+    /// What the models say about one anomaly.
     pub answer: &'a Answer,
     /// `None` for an answer about the clients.
     pub group: Option<&'a TopicGroup>,
@@ -38,12 +39,15 @@ impl Guarantee {
 
 /// Topics that get the same answer.
 pub struct TopicGroup {
+    /// Whether these are the user's own topics, or an internal topic.
     pub log: Log,
     /// The names of the topics. Empty for a topic that does not exist yet.
     pub topics: Vec<String>,
     /// The distinct settings of the topics, all with the same replication factor. The example uses the first.
     pub settings: Vec<Topic>,
+    /// Whether an acknowledged record can be lost.
     pub lost: Answer,
+    /// How many replicas can be down while the topics still work.
     pub availability: Availability,
     /// The availability after the changes that `lost` proposes.
     pub availability_after_remedy: Option<Availability>,

@@ -28,14 +28,19 @@ pub(crate) const SAFE: Setup = Setup {
     consumer: Consumer { commits_first: false, resets_to_latest: false, new_protocol: false, read_committed: true },
 };
 
+/// How serious a finding is. The most serious comes first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Severity {
+    /// Acknowledged records can be lost, or a required guarantee does not hold.
     Error,
+    /// Something else can go wrong, such as duplicates, or a setting has no effect.
     Warning,
+    /// Information about what was judged.
     Note,
 }
 
 impl Severity {
+    /// The word for it in a report.
     pub fn name(self) -> &'static str {
         match self {
             Severity::Error => "error",
@@ -47,6 +52,7 @@ impl Severity {
 
 /// A kind of finding. Its id is its name on the command line.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, clap::ValueEnum)]
+#[expect(missing_docs, reason = "`Check::title` describes each variant, and clap would put comments into the help")]
 pub enum Check {
     Acks,
     ReplicationFactor,
@@ -72,14 +78,18 @@ pub enum Check {
     KafkaDefects,
 }
 
+/// A problem at one place, with its repair.
 #[derive(Clone, Debug)]
 pub struct Finding {
+    /// The kind of problem.
     pub check: Check,
+    /// That of the check, unless `--require` or the kind of file changes it.
     pub severity: Severity,
     /// The line that the repair changes, or where it adds one.
     pub place: Place,
     /// One sentence.
     pub message: String,
+    /// The change that removes the problem, such as `set acks=all`.
     pub fix: Option<String>,
     /// What the models were asked.
     pub claim: Option<Claim>,
@@ -88,10 +98,12 @@ pub struct Finding {
 }
 
 impl Check {
+    /// Every check, with the most severe first.
     pub fn all() -> &'static [Check] {
         <Check as clap::ValueEnum>::value_variants()
     }
 
+    /// The name of the check in reports, baselines and comments, such as `min-insync-replicas`.
     pub fn id(self) -> String {
         clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
     }

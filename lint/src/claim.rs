@@ -43,8 +43,11 @@ impl Guarantee {
 /// That an anomaly cannot happen with these settings and this client.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Claim {
+    /// The library, which may depart from the models.
     pub client: Client,
+    /// The settings of the cluster, the topic and the clients.
     pub setup: Setup,
+    /// What must not happen.
     pub anomaly: Anomaly,
 }
 

@@ -43,6 +43,7 @@ const NOT_FOR_SHARES: &str =
 
 /// A Kafka client library.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+#[expect(missing_docs, reason = "`Client::title` names each variant, and clap would put comments into the help")]
 pub enum Client {
     Java,
     Librdkafka,
@@ -62,6 +63,7 @@ pub enum Client {
 }
 
 impl Client {
+    /// Its name on the command line. Empty if `guarantees` does not offer it.
     pub fn name(self) -> String {
         clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
     }

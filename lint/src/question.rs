@@ -41,7 +41,9 @@ pub struct Request<'a> {
     pub topic_config: &'a [Entry],
     /// A replication factor that overrides the default and that of existing topics.
     pub replicas: Option<u32>,
+    /// The file with the producer's settings.
     pub producer: Option<&'a Path>,
+    /// The file with the consumer's settings.
     pub consumer: Option<&'a Path>,
     /// The client of a plain list of settings. Without it, the keys decide. A framework's file names its own.
     pub client: Option<Client>,
@@ -51,6 +53,7 @@ pub struct Request<'a> {
     pub version: Option<Version>,
     /// How many crashes may lose unflushed data.
     pub crashes_with_data_loss: u32,
+    /// Whether to ask about Apache Kafka's protocol or about Bellwether's.
     pub protocol: Protocol,
     /// The guarantees that must hold. Reading fails if they may depend on a setting that was not understood.
     pub required: &'a [Guarantee],
@@ -58,6 +61,7 @@ pub struct Request<'a> {
 
 /// The settings that the models are asked about.
 pub struct Question {
+    /// Whether the answers are for Apache Kafka's protocol or for Bellwether's.
     pub protocol: Protocol,
     /// The producer's client.
     pub client: Client,

@@ -32,9 +32,11 @@ pub struct Read {
     pub files_seen: usize,
     /// The files that have Kafka's settings.
     pub files: BTreeSet<Arc<str>>,
+    /// The clusters, including single brokers.
     pub clusters: usize,
     /// How many of the clusters have one broker, and so were not judged.
     pub single_brokers: usize,
+    /// The topics that the files declare.
     pub topics: usize,
     /// How many of the topics are on such a broker.
     pub single_broker_topics: usize,
@@ -42,6 +44,7 @@ pub struct Read {
     pub producers: usize,
     /// The other producers.
     pub unread_producers: usize,
+    /// The consumers in files of settings and in code.
     pub consumers: usize,
     /// The versions of Apache Kafka that the findings are for.
     pub versions: BTreeSet<Version>,
@@ -54,20 +57,27 @@ pub struct LeftOut {
     pub files: usize,
     /// The errors and warnings in them. Their source code is not read.
     pub findings: usize,
+    /// The unread lines in them.
     pub unread: usize,
 }
 
+/// The result of linting some files and folders.
 pub struct Report {
     /// One for each place. Errors come first, and each severity is in order of files and lines.
     pub findings: Vec<Finding>,
+    /// What may matter but could not be read, in order of files and lines.
     pub unread: Vec<Unread>,
+    /// How much was read.
     pub read: Read,
     /// Whether the files show no cluster, topic or client, not even an unread one. No baseline accepts that.
     pub is_empty: bool,
+    /// How much belongs to tests, examples or vendored code.
     pub left_out: LeftOut,
     /// How many findings and unread lines a comment accepts.
     pub allowed: usize,
+    /// What a baseline has accepted, if one was applied.
     pub baseline: Option<Baselined>,
+    /// The text of the files, for quoting the lines of findings.
     pub lines: Lines,
     /// For an unread producer, the values below `all` that its acks may have.
     weak_acks: HashMap<Place, Vec<String>>,

@@ -6,10 +6,13 @@ use bellwether_model::replication::Acks;
 
 use super::{ACKS, Client, IDEMPOTENCE, IN_FLIGHT, RETRIES};
 
+/// A behaviour of a real client that causes an anomaly which the models rule out.
 pub struct Departure {
     /// Its section in specs/clients.md, for `bellwether spec ID`.
     pub id: &'static str,
+    /// The library that behaves like this.
     pub client: Client,
+    /// What the behaviour can cause.
     pub anomalies: &'static [Anomaly],
     /// What the client does, as a clause that follows "because".
     pub cause: &'static str,

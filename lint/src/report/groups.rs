@@ -8,6 +8,7 @@ use crate::place::{Place, Unread};
 
 /// Findings or unread lines that differ only in their places.
 pub struct Group<'a, T> {
+    /// The one that comes first in the report.
     pub first: &'a T,
     /// One sentence that is true of every place.
     pub message: String,
@@ -16,6 +17,7 @@ pub struct Group<'a, T> {
 }
 
 impl Report {
+    /// The findings, joined if they have the same check, severity, fix and message.
     pub fn grouped_findings(&self) -> Vec<Group<'_, Finding>> {
         let (mut groups, mut positions) = (Vec::new(), HashMap::new());
         for finding in &self.findings {
@@ -30,6 +32,7 @@ impl Report {
         groups
     }
 
+    /// The unread lines, joined if they have the same reason.
     pub fn grouped_unread(&self) -> Vec<Group<'_, Unread>> {
         let (mut groups, mut positions) = (Vec::new(), HashMap::new());
         for unread in &self.unread {
