@@ -95,7 +95,7 @@ fn files_are_parsed_like_java_properties() {
     for text in [
         b"listeners=PLAINTEXT\\://127.0.0.1\\:0\nnum.partitions=3\n".as_slice(),
         b"listeners=\\\n    PLAINTEXT://127.0.0.1:0\nnum.partitions: 3\n",
-        b"\xef\xbb\xbflisteners PLAINTEXT://127.0.0.1:0\r\nnum.partitions\t3\r\nbroker.rack=Z\xfcrich",
+        b"\xef\xbb\xbflisteners PLAINTEXT://127.0.0.1:0\r\nnum.partitions\t3\r\n# Z\xfcrich",
         &marked,
     ] {
         let broker = Broker::configured(dir.path(), text);

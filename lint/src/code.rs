@@ -18,7 +18,7 @@ use std::path::Path;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use bellwether_java::properties;
+use bellwether_java::text;
 use regex_automata::meta::Regex;
 
 pub(crate) use self::declarations::Function;
@@ -300,14 +300,11 @@ pub(crate) fn read(path: &Path, buffer: &mut Vec<u8>, wanted: Option<&Regex>) ->
         return Ok(None);
     }
     std::fs::File::open(path)?.take(MAX_BYTES as u64 + 2).read_to_end(buffer)?;
-    let is_wide = matches!(buffer[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
-    if !is_wide && wanted.is_some_and(|wanted| !wanted.is_match(&buffer[..])) {
+    let text = text::decode(buffer);
+    if wanted.is_some_and(|wanted| !wanted.is_match(&*text)) {
         return Ok(None);
     }
-    let mut text = match str::from_utf8(buffer) {
-        Ok(text) => text.trim_start_matches('\u{feff}').to_owned(),
-        Err(_) => properties::decode(buffer).unwrap_or_else(|_| String::from_utf8_lossy(buffer).into_owned()),
-    };
+    let mut text = text.into_owned();
     if memchr::memchr(b'\r', buffer).is_some() {
         text = text.replace("\r\n", "\n").replace('\r', "\n");
     }

@@ -14,7 +14,7 @@ use std::path::{Component, MAIN_SEPARATOR, Path, PathBuf};
 use std::sync::{Arc, LazyLock, mpsc};
 
 use anyhow::{Context as _, anyhow, ensure};
-use bellwether_java::properties;
+use bellwether_java::text;
 use ignore::{WalkBuilder, WalkState};
 use regex_automata::meta::Regex;
 
@@ -98,7 +98,7 @@ impl Repository {
                 }
             } else {
                 let loaded = load_named(given, &path);
-                if loaded.as_ref().is_ok_and(|document| is_baseline(document.text.as_bytes())) {
+                if loaded.as_ref().is_ok_and(|document| is_baseline(&document.text)) {
                     continue;
                 }
                 seen.insert(path.clone().into_os_string());
@@ -182,8 +182,8 @@ impl Repository {
         }
         let mut files = self.files.borrow_mut();
         let loaded = files.entry(path).or_insert_with_key(|path| {
-            let text = std::fs::File::open(path).and_then(read_bytes).map_err(|error| unread(path, None, error))?;
-            parse(path, format_of(path).unwrap_or(format), &text)
+            let bytes = std::fs::File::open(path).and_then(read_bytes).map_err(|error| unread(path, None, error))?;
+            parse(path, format_of(path).unwrap_or(format), &bytes)
         });
         let document = loaded.clone()?;
         match &document.error {
@@ -229,9 +229,9 @@ pub(crate) fn is_source_code(path: &Path) -> bool {
     Language::of(path).is_some()
 }
 
-/// Whether a file starts like a baseline, in any encoding. A baseline quotes settings, but sets none.
-pub(crate) fn is_baseline(bytes: &[u8]) -> bool {
-    let start = bytes.iter().take(256).copied().filter(u8::is_ascii_graphic);
+/// Whether a file starts like a baseline. A baseline quotes settings, but sets none.
+pub(crate) fn is_baseline(text: &str) -> bool {
+    let start = text.bytes().take(256).filter(u8::is_ascii_graphic);
     start.take(BASELINE_KEY.len() + 3).eq(["{\"", BASELINE_KEY, "\""].into_iter().flat_map(str::bytes))
 }
 
@@ -285,15 +285,20 @@ fn path_of(error: &ignore::Error) -> Option<&Path> {
 fn load_if_relevant(path: &Path) -> Option<Loaded> {
     let format = format_of(path).filter(|_| path.is_file())?;
     let bytes = match std::fs::File::open(path).and_then(read_bytes) {
-        Ok(bytes) if is_baseline(&bytes) => return None,
         // The texts of a user interface name every setting. Only a small file there may be the settings of a service.
         Ok(bytes) if bytes.len() > LARGE && format == Format::Json && is_among_translations(path) => return None,
         Ok(bytes) => bytes,
         Err(error) => return Some(Err(unread(path, None, error))),
     };
-    // Without its zero bytes, ASCII in UTF-16 or UTF-32 looks like UTF-8.
-    let narrow: Option<Vec<u8>> = bytes.contains(&0).then(|| bytes.iter().copied().filter(|byte| *byte != 0).collect());
-    let text = narrow.as_deref().unwrap_or(&bytes);
+    let mut text = text::decode(&bytes);
+    // `parse` refuses a file with NUL characters. They must not hide the words that decide whether this is reported.
+    if text.contains('\0') {
+        text = text.replace('\0', "").into();
+    }
+    let text = &*text;
+    if is_baseline(text) {
+        return None;
+    }
     if bytes.len() as u64 > MAX_BYTES {
         // The rest of the file was not searched. Large JSON and text files are usually data, unlike the other formats.
         let is_data = matches!(format, Format::Json | Format::Text) || path.to_string_lossy().contains("lock.");
@@ -327,7 +332,8 @@ fn load_named(given: &Path, path: &Path) -> Loaded {
     // The output of `helm template`, `kubectl get` or `docker compose config` has no name.
     let signs =
         [(r#"\A\s*\{\s*""#, Format::Json), ("(?m)^(apiVersion|services):", Format::Yaml), (r"\A\#!", Format::Text)];
-    let by_content = || signs.into_iter().find(|(sign, _)| words(sign).is_match(&bytes)).map(|(_, format)| format);
+    let text = text::decode(&bytes);
+    let by_content = || signs.into_iter().find(|(sign, _)| words(sign).is_match(&*text)).map(|(_, format)| format);
     parse(path, format_of(path).or_else(by_content).unwrap_or(Format::Properties), &bytes)
 }
 
@@ -341,7 +347,8 @@ fn parse(path: &Path, format: Format, bytes: &[u8]) -> Loaded {
     if bytes.len() as u64 > MAX_BYTES {
         return Err(unread(path, None, "a file of settings may have at most 4 MiB"));
     }
-    let text = properties::decode(bytes).map_err(|(line, why)| unread(path, Some(line), why))?;
+    let text = text::decode(bytes);
+    text::check_file(&text).map_err(|(line, why)| unread(path, Some(line), why))?;
     Ok(Arc::new(Document::of_file(path, format, &text)))
 }
 
@@ -349,6 +356,10 @@ fn unread(path: &Path, line: Option<usize>, why: impl ToString) -> Unread {
     refusal(&Place { line, ..Place::of_file(&path.to_string_lossy()) }, &why.to_string())
 }
 
-fn refusal(place: &Place, why: &str) -> Unread {
+/// The unread line for a file that cannot be loaded or parsed.
+pub(crate) fn refusal(place: &Place, why: &str) -> Unread {
     Unread { place: place.clone(), why: format!("{UNREADABLE}{}.", printable(why)) }
 }
+
+#[cfg(test)]
+mod tests;

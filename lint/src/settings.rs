@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use bellwether_java::text;
+
 use crate::place::{Place, printable};
 use crate::values::{Gap, Scalar};
 
@@ -29,8 +31,11 @@ impl fmt::Display for Origin {
 /// A setting, and where it comes from.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Entry {
+    /// The line, default or option that gives the value.
     pub origin: Origin,
+    /// Kafka's name for the setting if a reader has translated it, and otherwise the name in the file.
     pub key: String,
+    /// The value, which a template or a placeholder may leave unknown.
     pub value: Scalar,
 }
 
@@ -46,6 +51,9 @@ pub(crate) struct Invalid {
 impl fmt::Display for Invalid {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Invalid { entry, expected, .. } = self;
+        if let Some(note) = entry.note_of_invalid_bytes() {
+            return write!(out, "{note}");
+        }
         write!(out, "{}", entry.note(&format!("is '{}', but must be {expected}", printable(entry.value.trim()))))
     }
 }
@@ -131,6 +139,12 @@ impl Entry {
     pub(crate) fn note(&self, rest: &str) -> Note {
         let text = format!("{} {rest}", printable(self.written_key()));
         Note { kind: Kind::Remark, origin: Some(self.origin.clone()), text }
+    }
+
+    /// The message for a value that is not valid text, with the remedy.
+    pub(crate) fn note_of_invalid_bytes(&self) -> Option<Note> {
+        let why = text::check_value(&self.value).err()?;
+        Some(self.note(&format!("cannot be read, because {why}")))
     }
 }
 

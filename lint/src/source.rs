@@ -11,7 +11,7 @@ mod yaml;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use bellwether_java::properties::Malformed;
+use bellwether_java::text::Malformed;
 
 use crate::place::Place;
 use crate::settings::Entry;

@@ -6,6 +6,11 @@ use crate::report::{self, Options, Report};
 
 /// Lints a folder with these files. Places are relative to the folder. The path of `src/test/resources` is given too.
 pub(crate) fn report(files: &[(&str, &str)], options: &Options) -> Report {
+    report_of_bytes(&Vec::from_iter(files.iter().map(|(name, text)| (*name, text.as_bytes()))), options)
+}
+
+/// Like [`report`], for files in any encoding.
+pub(crate) fn report_of_bytes(files: &[(&str, &[u8])], options: &Options) -> Report {
     let folder = tempfile::tempdir().unwrap();
     for (name, text) in files {
         let path = folder.path().join(name);
@@ -21,6 +26,20 @@ pub(crate) fn report(files: &[(&str, &str)], options: &Options) -> Report {
         *place = Place { file: place.file.trim_start_matches(&prefix).into(), line: place.line };
     }
     report
+}
+
+/// A text as it is, with CRLF, also with a byte-order mark, and also in both kinds of UTF-16.
+pub(crate) fn as_editors_save(text: &str) -> [Vec<u8>; 5] {
+    let crlf = text.replace('\n', "\r\n");
+    let marked = format!("\u{feff}{crlf}");
+    let little_endian = utf_16(&marked, u16::to_le_bytes);
+    let big_endian = utf_16(&marked, u16::to_be_bytes);
+    [text.into(), crlf.into(), marked.into(), little_endian, big_endian]
+}
+
+/// Adds no byte-order mark.
+pub(crate) fn utf_16(text: &str, byte_order: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(byte_order).collect()
 }
 
 /// How the names of a folder's files begin in a report.

@@ -6,8 +6,9 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, ensure};
-use bellwether_broker::{HostPort, properties};
+use bellwether_broker::HostPort;
 use bellwether_check::{Format, progress_bar};
+use bellwether_java::text;
 use bellwether_lint::command_config;
 use bellwether_lint::place::printable;
 use bellwether_suite::evaluation::Evaluation;
@@ -128,7 +129,8 @@ fn expected_failures(path: &Path, ids: &[String]) -> anyhow::Result<Vec<String>>
     let read = std::fs::File::open(path).and_then(|file| file.take(MOST_BYTES + 1).read_to_end(&mut bytes));
     read.with_context(|| name.clone())?;
     ensure!(bytes.len() as u64 <= MOST_BYTES, "{name}: the file may have at most 1 MiB");
-    let text = properties::decode(&bytes).map_err(|(line, why)| anyhow!("{name}: line {line}: {why}"))?;
+    let text = text::decode(&bytes);
+    text::check_file(&text).map_err(|(line, why)| anyhow!("{name}: line {line}: {why}"))?;
     parse_expected_failures(&text, ids).map_err(|(line, check)| unknown(check).context(format!("{name}: line {line}")))
 }
 

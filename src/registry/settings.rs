@@ -4,7 +4,7 @@ use std::path::Path;
 
 use anyhow::{Context as _, bail, ensure};
 use bellwether_broker::HostPort;
-use bellwether_client::{ClientConfig, ClientSecurity};
+use bellwether_client::{ClientConfig, ClientSecurity, SecuritySettings};
 use bellwether_control::Allowed;
 use bellwether_lint::command_config;
 use bellwether_registry::Settings;
@@ -107,8 +107,9 @@ impl Setup {
 
     /// Takes a client's properties. Those for TLS and SASL join the registry's own.
     fn read_command_config(&mut self, file: Option<&Path>) -> anyhow::Result<()> {
-        let (security, others): (Vec<_>, _) =
-            command_config::read(file)?.into_iter().partition(|entry| is_for_security(&command_config::pair(entry).0));
+        let (security, others): (Vec<_>, _) = command_config::read(file)?
+            .into_iter()
+            .partition(|entry| SecuritySettings::is_for_security(&command_config::pair(entry).0));
         self.security.extend(security.iter().map(command_config::pair));
         let defaults = ClientConfig { client_id: "schema-registry".into(), ..ClientConfig::default() };
         self.client = command_config::config(others, defaults)?;
@@ -139,7 +140,7 @@ impl Setup {
     /// Returns false if there is no such setting.
     fn set(&mut self, key: &str, value: &str) -> anyhow::Result<bool> {
         refuse_unsupported(key, value)?;
-        if let Some(name) = key.strip_prefix("kafkastore.").filter(|name| is_for_security(name)) {
+        if let Some(name) = key.strip_prefix("kafkastore.").filter(|name| SecuritySettings::is_for_security(name)) {
             self.security.push((name.into(), value.into()));
             return Ok(true);
         }
@@ -170,10 +171,6 @@ impl Setup {
 }
 
 /// Whether a client's setting is for TLS or SASL.
-fn is_for_security(name: &str) -> bool {
-    ["security.", "ssl.", "sasl.", "https.", "enable.ssl."].iter().any(|start| name.starts_with(start))
-}
-
 fn refuse_unsupported(key: &str, value: &str) -> anyhow::Result<()> {
     if let Some((_, harmless, lack)) = UNSUPPORTED.iter().find(|(names, ..)| names.contains(&key)) {
         let asks_for_nothing = value.is_empty() || harmless.iter().any(|word| word.eq_ignore_ascii_case(value));

@@ -20,7 +20,7 @@ pub use topics::{BROKER, Partition, TOPIC, Topic};
 use crate::failure::{CONFIG, Exception, Failure, KAFKA, Outcome, check, throw, warn};
 use crate::java;
 use crate::options::Options;
-use crate::properties::Properties;
+use crate::properties::{Properties, is_of_client};
 
 /// How long a tool waits for all brokers to learn of its change: about the time that a JVM takes to start.
 const PROPAGATION: Duration = Duration::from_secs(1);
@@ -75,7 +75,7 @@ pub struct Admin {
 impl Admin {
     /// An admin client for `--bootstrap-server` or `--bootstrap-controller`, and `--command-config`.
     pub async fn of(options: &Options) -> Outcome<Admin> {
-        let properties = Properties::load(options.one("command-config")?)?.resolved()?;
+        let properties = Properties::load(options.one("command-config")?, is_of_client)?.resolved()?;
         let controllers = options.one("bootstrap-controller")?;
         let servers = controllers.or(options.one("bootstrap-server")?).unwrap_or_default();
         let admin = Admin { to_controllers: controllers.is_some(), ..Admin::new(servers, &properties, ADMIN).await? };

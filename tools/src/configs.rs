@@ -198,7 +198,7 @@ impl<'a> Entity<'a> {
 
 impl Changes {
     fn of(options: &Options) -> Outcome<Changes> {
-        let mut added = Properties::load(options.one("add-config-file")?)?;
+        let mut added = Properties::load(options.one("add-config-file")?, |_| true)?;
         if let Some(list) = options.one("add-config")? {
             let mut pairs = split_outside_brackets(list, ',');
             while pairs.len() > 1 && pairs.pop_if(|last| last.is_empty()).is_some() {}

@@ -17,7 +17,7 @@ use crate::admin::TopicPartition;
 use crate::failure::{Exception, Failure, Outcome, throw, unsupported, usage};
 use crate::java::{self, join};
 use crate::options::Options;
-use crate::properties::Properties;
+use crate::properties::{Properties, is_of_client};
 use formatter::Formatter;
 
 const HELP: &str = "\
@@ -146,7 +146,7 @@ fn read_options(options: &Options) -> Outcome<(Source, Properties, Formatter)> {
         Ok::<_, Failure>(name)
     };
     let pairs = options.all(renamed("consumer-property", "command-property")?);
-    let file = Properties::load(options.one(renamed("consumer.config", "command-config")?)?)?;
+    let file = Properties::load(options.one(renamed("consumer.config", "command-config")?)?, is_of_client)?;
     let mut properties = file.clone().with(&pairs);
     let groups = java::set_order(
         [options.one("group")?, file.raw("group.id"), properties.raw("group.id")].into_iter().flatten(),

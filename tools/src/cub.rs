@@ -7,7 +7,7 @@ use crate::failure::{Failure, Outcome, poll, unsupported, usage, warn};
 use crate::http::Request;
 use crate::java::join;
 use crate::options::Options;
-use crate::properties::Properties;
+use crate::properties::{Properties, is_of_client};
 use crate::zookeeper::{brokers_at_zookeeper, check_ready};
 
 const HELP: &str = "\
@@ -72,7 +72,8 @@ async fn await_brokers(options: &Options, expected: i64, limit: Duration) -> Out
     if !options.has("config") && options.one("security-protocol")?.is_some_and(|protocol| protocol != "PLAINTEXT") {
         return usage("config is required for all protocols except PLAINTEXT");
     }
-    let admin = Admin::new(servers, &Properties::load(options.one("config")?)?.resolved()?, ADMIN).await?;
+    let admin =
+        Admin::new(servers, &Properties::load(options.one("config")?, is_of_client)?.resolved()?, ADMIN).await?;
     let mut found = Vec::new();
     let wait = async {
         loop {

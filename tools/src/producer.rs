@@ -15,7 +15,7 @@ use crate::Stop;
 use crate::admin::host_and_port;
 use crate::failure::{Failure, Outcome, unsupported, usage};
 use crate::options::Options;
-use crate::properties::Properties;
+use crate::properties::{Properties, is_of_client};
 use reader::Reader;
 
 const HELP: &str = "\
@@ -104,11 +104,12 @@ async fn run(options: &Options, stop: Stop<'_>) -> Outcome {
     if let Some(class) = options.one("line-reader")?.filter(|class| !READERS.contains(class)) {
         return unsupported(format_args!("--line-reader {class}"));
     }
-    let mut of_reader = Properties::load(options.one("reader-config")?)?;
+    let mut of_reader = Properties::load(options.one("reader-config")?, |_| true)?;
     of_reader.set("topic", options.one("topic")?.unwrap_or_default());
     let of_reader = of_reader.with(&options.all(reader_property));
     let reader = Reader::new(&of_reader)?;
-    let properties = with_options(Properties::load(options.one(config)?)?.with(&options.all(property)), options)?;
+    let properties =
+        with_options(Properties::load(options.one(config)?, is_of_client)?.with(&options.all(property)), options)?;
     let topic = of_reader.raw("topic").unwrap_or_default();
     let producer = settings::producer(servers, topic, &properties.resolved()?).await?;
 

@@ -7,24 +7,29 @@ use std::io::ErrorKind;
 use std::time::Duration;
 
 use bellwether_client::{ClientConfig, ClientSecurity, SecuritySettings};
-use bellwether_java::properties::{decode, parse};
-use bellwether_java::providers;
+use bellwether_java::{properties, providers};
 use bellwether_security::Protocol;
 
 use crate::failure::{CONFIG, Outcome, illegal, throw, unsupported};
+
+/// The first words of the client properties that the tools use, apart from those for TLS and SASL.
+const FIRST_WORDS: &str = "acks allow auto batch bootstrap buffer client compression config default delivery enable \
+                           exclude fetch group heartbeat interceptor isolation linger max metadata partition \
+                           partitioner request retries retry send session socket transactional";
 
 #[derive(Clone, Default)]
 pub struct Properties(pub BTreeMap<String, String>);
 
 impl Properties {
-    /// The properties in a file, or none.
-    pub fn load(path: Option<&str>) -> Outcome<Properties> {
+    /// The properties in a file, or none. `is_used` says which of them must be valid text.
+    pub fn load(path: Option<&str>, is_used: fn(&str) -> bool) -> Outcome<Properties> {
         let Some(path) = path else { return Ok(Properties::default()) };
-        let entries = decode(&read(path)?).and_then(|text| parse(&text));
-        let entries = entries.or_else(|(line, why)| illegal(format!("{path}: line {line}: {why}")))?;
-        let mut properties = Properties::default();
-        properties.0.extend(entries.into_iter().map(|entry| (entry.key, entry.value)));
-        Ok(properties)
+        let entries =
+            properties::read(&read(path)?).or_else(|(line, why)| illegal(format!("{path}: line {line}: {why}")))?;
+        for entry in entries.iter().filter(|entry| is_used(&entry.key)) {
+            entry.check_text().or_else(|why| illegal(format!("{path}: {why}")))?;
+        }
+        Ok(Properties(entries.into_iter().map(|entry| (entry.key, entry.value)).collect()))
     }
 
     /// Adds pairs of the form `key=value`, which replace earlier ones.
@@ -128,10 +133,34 @@ impl Properties {
     }
 }
 
+/// Whether a tool's client may use this property. Applications often keep their own in the same file.
+pub fn is_of_client(key: &str) -> bool {
+    let first_word = key.split('.').next().unwrap_or_default();
+    SecuritySettings::is_for_security(key) || FIRST_WORDS.split(' ').any(|word| word == first_word)
+}
+
 pub fn read(path: &str) -> Outcome<Vec<u8>> {
     std::fs::read(path).or_else(|error| match error.kind() {
         ErrorKind::NotFound => throw("java.nio.file.NoSuchFileException", path),
         ErrorKind::PermissionDenied => throw("java.nio.file.AccessDeniedException", path),
         _ => throw("java.io.IOException", format!("{path}: {error}")),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn load(bytes: &[u8]) -> Outcome<Properties> {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, bytes).unwrap();
+        Properties::load(file.path().to_str(), is_of_client)
+    }
+
+    #[test]
+    fn latin_1_is_an_error_only_in_a_property_of_the_client() {
+        assert!(load(b"# f\xfcr alle\nowner=M\xfcller\nacks=all").is_ok());
+        assert!(load(b"group.id=gr\xfcn").is_err());
+        assert!(load(b"ssl.key.password=gr\xfcn").is_err());
+    }
 }

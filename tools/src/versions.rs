@@ -7,7 +7,7 @@ use crate::admin::{Admin, Node, metadata_of};
 use crate::failure::{Exception, Failure, Outcome, RUNTIME, throw, warn};
 use crate::java::{self, join};
 use crate::options::Options;
-use crate::properties::Properties;
+use crate::properties::{Properties, is_of_client};
 
 const HELP: &str = "\
 Print the versions of each API that each broker offers. Fails at once if no bootstrap server responds.
@@ -20,7 +20,7 @@ Example: kafka-broker-api-versions --bootstrap-server localhost:9092";
 pub async fn main(args: &[String]) -> Outcome {
     let options = Options::parse(HELP, args)?;
     options.require("bootstrap-server")?;
-    let mut properties = Properties::load(options.one("command-config")?)?.resolved()?;
+    let mut properties = Properties::load(options.one("command-config")?, is_of_client)?.resolved()?;
     properties.set_default("request.timeout.ms", "5000");
     let admin = Admin::new(options.one("bootstrap-server")?.unwrap_or_default(), &properties, ("admin-1", "")).await?;
     let mut nodes = brokers(&admin).await?;

@@ -9,6 +9,7 @@ use std::path::Path;
 use std::time::Instant;
 
 use anyhow::{Context as _, anyhow, ensure};
+use bellwether_java::text;
 use bellwether_model::kafka::LACKING;
 use bellwether_model_tests::scenarios::trace_file;
 use bellwether_trace::Rule;
@@ -91,7 +92,8 @@ pub fn search<C: Coordinator>(
 /// Reads the seed at the start of each line.
 pub fn read_seeds(file: &Path) -> anyhow::Result<BTreeSet<u64>> {
     let name = || file.display().to_string();
-    let text = fs::read_to_string(file).with_context(name)?;
+    let bytes = fs::read(file).with_context(name)?;
+    let text = text::decode(&bytes);
     let words = text.lines().filter_map(|line| line.split_whitespace().next());
     let seeds = words.map(|word| word.parse().with_context(|| format!("{}: '{word}' is no seed", name())));
     let seeds = seeds.collect::<anyhow::Result<BTreeSet<u64>>>()?;
@@ -137,8 +139,9 @@ fn save_shrunk<C: Coordinator>(
 
 fn run_file<C: Coordinator>(jvm: &mut Jvm, file: &Path) -> anyhow::Result<Outcome> {
     let name = || file.display().to_string();
-    let text = fs::read_to_string(file).with_context(name)?;
-    let steps = serde_json::Deserializer::from_str(text.trim_start_matches('\u{feff}')).into_iter();
+    let bytes = fs::read(file).with_context(name)?;
+    let text = text::decode(&bytes);
+    let steps = serde_json::Deserializer::from_str(&text).into_iter();
     let steps = steps.collect::<Result<Vec<C::Step>, _>>().with_context(name)?;
     ensure!(!steps.is_empty(), "{} has no steps", name());
     run::<C>(jvm, &steps, &lacking_rules::<C>()).with_context(name)

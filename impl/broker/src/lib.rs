@@ -116,7 +116,6 @@ mod warnings;
 pub use access::{Need, Watcher};
 pub use api::install_loggers;
 pub use bellwether_core::Rules;
-pub use bellwether_java::properties;
 pub use cluster::Cluster;
 pub use config::{Config, ConfigError, HostPort, Listener, Voter};
 pub use control::{ControlError, ControlledCluster, ControlledNode, NodeStatus, Observer, OtherBroker};

@@ -1,11 +1,12 @@
 //! Parses Java's properties files like `java.util.Properties.load`.
 //!
-//! Java reads every file as Latin-1. This also supports UTF-8, and UTF-16 with a byte-order mark, since editors save
-//! files in these encodings.
+//! Java reads every file as Latin-1. We read the encodings that editors save: see [`text`].
 
 use std::collections::BTreeMap;
 use std::iter::Peekable;
 use std::str::Chars;
+
+use crate::text::{self, Malformed};
 
 /// One key of a file.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -18,12 +19,18 @@ pub struct Entry {
     pub value: String,
 }
 
-/// The line with the error, and the reason.
-pub type Malformed = (usize, String);
+impl Entry {
+    /// Fails if the value had invalid bytes. The error names the line and the key, but not the value.
+    pub fn check_text(&self) -> Result<(), String> {
+        text::check_value(&self.value).map_err(|why| format!("line {}: {}: {why}", self.line, self.key))
+    }
+}
 
-/// Decodes and parses a file.
+/// Decodes and parses a file. Call [`Entry::check_text`] for each entry that is used.
 pub fn read(bytes: &[u8]) -> Result<Vec<Entry>, Malformed> {
-    parse(&decode(bytes)?)
+    let text = text::decode(bytes);
+    text::check_file(&text)?;
+    parse(&text)
 }
 
 /// Returns each key of a decoded file once, with its last value, in order of lines.
@@ -36,23 +43,6 @@ pub fn parse(text: &str) -> Result<Vec<Entry>, Malformed> {
     let mut entries: Vec<_> = last.into_iter().map(|(key, (line, value))| Entry { line, key, value }).collect();
     entries.sort_by_key(|entry| entry.line);
     Ok(entries)
-}
-
-/// The text of a file, in any of the encodings that editors use.
-pub fn decode(bytes: &[u8]) -> Result<String, Malformed> {
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] => utf8_or_latin1(rest),
-        _ => utf8_or_latin1(bytes),
-    };
-    match text.split('\0').next() {
-        Some(before) if before.len() < text.len() => {
-            let why = "it has a NUL character: save the file as UTF-8, or as UTF-16 with a byte-order mark";
-            Err((before.lines().count().max(1), why.to_owned()))
-        }
-        _ => Ok(text),
-    }
 }
 
 /// Unescapes a value as Java does with the text after `key=`. In Java, the value ends at the first line without a
@@ -72,21 +62,6 @@ pub fn unescape_value(value: &str) -> Result<String, String> {
 fn without_continuation(line: &str) -> Option<&str> {
     let backslashes = line.chars().rev().take_while(|c| *c == '\\').count();
     line.strip_suffix('\\').filter(|_| backslashes % 2 == 1)
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
-    let units = bytes.chunks(2).map(|pair| match pair {
-        [a, b] => unit([*a, *b]),
-        _ => 0xfffd,
-    });
-    char::decode_utf16(units).map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
-}
-
-fn utf8_or_latin1(bytes: &[u8]) -> String {
-    match std::str::from_utf8(bytes) {
-        Ok(text) => text.to_owned(),
-        Err(_) => bytes.iter().copied().map(char::from).collect(),
-    }
 }
 
 fn is_blank(c: char) -> bool {
@@ -197,6 +172,15 @@ mod tests {
         let lines = |text: &str| parse(text).map(|entries| entries.iter().map(|e| e.line).collect::<Vec<_>>());
         assert_eq!(lines("# x\r\na=1\r\n\r\nb=\\\r\n  2\r\nc=3\na=4"), Ok(vec![4, 6, 7]));
         assert_eq!(lines("a=1\nb=C:\\users\n").unwrap_err().0, 2);
+    }
+
+    #[test]
+    fn latin_1_spoils_only_the_value_that_has_it() {
+        let entries = read(b"# f\xfcr alle\na=\\u00fc\npassword=gr\xfcn\n").unwrap();
+        assert_eq!((entries[0].value.as_str(), entries[0].check_text()), ("ü", Ok(())));
+        let why =
+            "line 3: password: the value is not valid UTF-8: save the file as UTF-8, or write the character as \\uXXXX";
+        assert_eq!(entries[1].check_text().unwrap_err(), why);
     }
 
     #[test]

@@ -7,7 +7,7 @@ use bellwether_env::{fs, process};
 use regex_automata::meta::Regex;
 use regex_automata::util::syntax;
 
-use crate::properties;
+use crate::{properties, text};
 
 /// The configuration that lists the providers. It is also the prefix of each provider's own configurations.
 pub const PROVIDERS: &str = "config.providers";
@@ -112,7 +112,9 @@ fn property(path: &Path, name: &str) -> Result<Result<String, String>, String> {
     let entries =
         properties::read(&read(path)?).map_err(|(line, why)| format!("{}: line {line}: {why}", path.display()))?;
     let found = entries.into_iter().find(|entry| entry.key == name);
-    Ok(found.map(|entry| entry.value).ok_or_else(|| format!("{} has no key {name}", path.display())))
+    let Some(entry) = found else { return Ok(Err(format!("{} has no key {name}", path.display()))) };
+    entry.check_text().map_err(|why| format!("{}: {why}", path.display()))?;
+    Ok(Ok(entry.value))
 }
 
 /// The content of a file that lies directly in a directory.
@@ -121,7 +123,7 @@ fn file_in(directory: &Path, name: &str) -> Result<Result<String, String>, Strin
     if path.file_name() != Some(name.as_ref()) || process::real_path(&path).is_err() {
         return Ok(Err(format!("{} has no file {name}", directory.display())));
     }
-    properties::decode(&read(&path)?).map(Ok).map_err(|(_, why)| format!("{}: {why}", path.display()))
+    text::decode_value(&read(&path)?).map(Ok).map_err(|why| format!("{}: {why}", path.display()))
 }
 
 fn read(path: &Path) -> Result<Vec<u8>, String> {

@@ -23,9 +23,8 @@ pub(crate) enum Json {
 }
 
 impl Json {
-    /// Refuses more than 127 levels of nesting, so a function may recurse into the result. Skips a byte order mark.
+    /// Refuses more than 127 levels of nesting, so a function may recurse into the result.
     pub(crate) fn parse(text: &str) -> Result<Json, String> {
-        let text = text.trim_start_matches('\u{feff}');
         let mut parser = serde_json::Deserializer::from_str(text);
         let json = Builder { rest: text }.deserialize(&mut parser);
         json.and_then(|json| parser.end().map(|()| json))

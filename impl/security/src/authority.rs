@@ -6,13 +6,14 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use bellwether_env::{fs, time};
+use bellwether_java::text;
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,
 };
 
 use crate::SecurityError;
-use crate::settings::{Result, read_file, text_of};
+use crate::settings::{Result, read_file};
 use crate::stores;
 use crate::tls::subject;
 
@@ -60,7 +61,7 @@ impl Authority {
         }
         let key = match is_new {
             true => KeyPair::generate(),
-            false => KeyPair::from_pem(&text_of(&read_file("ca.pem needs its key", dir.join(KEY))?)),
+            false => KeyPair::from_pem(&text::decode(&read_file("ca.pem needs its key", dir.join(KEY))?)),
         };
         let (key, mut params) =
             (key.map_err(|why| failed(&why))?, params(AUTHORITY, Vec::new()).map_err(|why| failed(&why))?);

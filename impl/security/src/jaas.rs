@@ -6,8 +6,10 @@ use std::collections::BTreeMap;
 use std::iter::Peekable;
 use std::str::Chars;
 
+use bellwether_java::text;
+
 use crate::SecurityError;
-use crate::settings::{Result, Settings, read_file, text_of, wrong};
+use crate::settings::{Result, Settings, read_file, wrong};
 
 /// One entry: `CLASS FLAG NAME=VALUE …;`.
 #[derive(Clone, Debug)]
@@ -41,7 +43,7 @@ pub fn users(name: &str, options: &str) -> Result<Vec<(String, crate::Secret)>> 
 
 /// Reads the file that a setting names.
 pub fn file(name: &str, path: &str) -> Result<Sections> {
-    sections(&text_of(&read_file(name, path)?)).map_err(|why| SecurityError(format!("{path}: {why}")))
+    sections(&text::decode(&read_file(name, path)?)).map_err(|why| SecurityError(format!("{path}: {why}")))
 }
 
 /// The file that the JVM's options name, as in `KAFKA_OPTS`.
@@ -54,6 +56,7 @@ pub fn path_in(options: &str) -> Option<&str> {
 
 /// Reads the text of a file.
 pub fn sections(text: &str) -> Result<Sections, String> {
+    text::check_file(text).map_err(|(line, why)| format!("line {line}: {why}"))?;
     let mut lexer = Lexer::new(text);
     lexer.sections().map_err(|why| format!("line {}: {why}", lexer.line))
 }
@@ -73,13 +76,15 @@ enum Token {
 struct Lexer<'a> {
     rest: Peekable<Chars<'a>>,
     line: usize,
+    /// False in a section for another program, such as ZooKeeper's `Client`.
+    are_values_used: bool,
 }
 
 type Parsed<T> = Result<T, &'static str>;
 
 impl Lexer<'_> {
     fn new(text: &str) -> Lexer<'_> {
-        Lexer { rest: text.chars().peekable(), line: 1 }
+        Lexer { rest: text.chars().peekable(), line: 1, are_values_used: true }
     }
 
     fn sections(&mut self) -> Parsed<Sections> {
@@ -89,6 +94,7 @@ impl Lexer<'_> {
                 Token::End => return Ok(sections),
                 Token::Sign(';') => {}
                 Token::Word(name) if self.next()? == Token::Sign('{') => {
+                    self.are_values_used = name.ends_with("KafkaServer") || name == "KafkaClient";
                     if sections.insert(name, self.modules(Some('}'))?).is_some() {
                         return Err("a section with this name exists already");
                     }
@@ -120,7 +126,13 @@ impl Lexer<'_> {
             match self.next()? {
                 Token::Sign(';') => break,
                 Token::Word(name) => match (self.next()?, self.next()?) {
-                    (Token::Sign('='), Token::Word(value)) => drop(options.insert(name, value)),
+                    (Token::Sign('='), Token::Word(value)) => {
+                        let is_invalid = text::has_invalid_bytes(&name) || text::has_invalid_bytes(&value);
+                        if is_invalid && self.are_values_used {
+                            return Err("an option is not valid UTF-8: save the file as UTF-8");
+                        }
+                        options.insert(name, value);
+                    }
                     _ => return Err("an option must have the form name=\"value\""),
                 },
                 _ => return Err("a login module must end with a semicolon"),
@@ -191,6 +203,14 @@ mod tests {
         assert_eq!((server.len(), found.len(), server[0].options.get("username")), (2, 2, Some("admin")));
         let users: Vec<_> = server[0].users.iter().map(|(name, secret)| (name.as_str(), secret.expose())).collect();
         assert_eq!(users, [("a", &b"p;/ \""[..]), ("b-c", b" \"q\\")]);
+    }
+
+    #[test]
+    fn latin_1_is_an_error_only_in_an_option_that_is_used() {
+        let unused = text::decode(b"// f\xfcr alle\nClient { m required password=\"gr\xfcn\"; };");
+        assert!(sections(&unused).is_ok());
+        let used = text::decode(b"KafkaServer {\n m required password=\"gr\xfcn\"; };");
+        assert_eq!(sections(&used).unwrap_err(), "line 2: an option is not valid UTF-8: save the file as UTF-8");
     }
 
     #[test]

@@ -40,6 +40,11 @@ impl fmt::Debug for Settings {
 }
 
 impl Settings {
+    /// Whether a client's setting is one for TLS or SASL.
+    pub fn is_for_security(name: &str) -> bool {
+        ["security.", "ssl.", "sasl.", "https.", "enable.ssl."].iter().any(|start| name.starts_with(start))
+    }
+
     /// A value, which may be empty.
     pub fn given(&self, name: &str) -> Option<&str> {
         self.0.get(name).map(|value| value.trim())
@@ -77,18 +82,6 @@ pub(crate) fn read_file(name: &str, path: impl AsRef<Path>) -> Result<Vec<u8>> {
     let failed = |why: &dyn fmt::Display| wrong(name, format_args!("cannot read {}: {why}", path.display()));
     let bytes = fs::read_configuration(path, MAX_FILE + 1).map_err(|error| failed(&error))?;
     if bytes.len() as u64 > MAX_FILE { Err(failed(&"it is larger than 16 MiB")) } else { Ok(bytes) }
-}
-
-/// The text of a file in UTF-8 or UTF-16, without its byte order mark.
-pub(crate) fn text_of(bytes: &[u8]) -> String {
-    let wide = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        String::from_utf16_lossy(&rest.as_chunks().0.iter().map(|pair| unit(*pair)).collect::<Vec<_>>())
-    };
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => wide(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => wide(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => String::from_utf8_lossy(rest).into_owned(),
-    }
 }
 
 /// A password or a key. It is never printed, and is compared in constant time.

@@ -4,10 +4,11 @@
 mod jks;
 mod pem;
 
+use bellwether_java::text;
 use p12_keystore::{KeyStore, KeyStoreEntry, Pkcs12ImportPolicy};
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
 
-use crate::settings::{Result, Settings, read_file, text_of, wrong};
+use crate::settings::{Result, Settings, read_file, wrong};
 
 const WRONG_PASSWORD: &str = "the password is wrong, or the store is damaged";
 
@@ -31,7 +32,7 @@ pub fn read(bytes: &[u8], password: Option<&str>, key_password: Option<&str>) ->
             Ok(_) => Ok(Store { chain: vec![bytes.to_vec().into()], trusted: vec![bytes.to_vec().into()], key: None }),
             Err(_) => pkcs12(bytes, password.unwrap_or_default()),
         },
-        _ => pem::read(&text_of(bytes), key_password),
+        _ => pem::read(&text::decode(bytes), key_password),
     }
 }
 

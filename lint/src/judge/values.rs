@@ -74,6 +74,9 @@ impl Judge<'_> {
 }
 
 fn why(Invalid { entry, expected, .. }: &Invalid) -> String {
+    if let Some(note) = entry.note_of_invalid_bytes() {
+        return format!("{}.", note.text);
+    }
     let (key, value) = (printable(entry.written_key()), printable(entry.value.trim()));
     // A name with dots or brackets is code, which some tool evaluates.
     let is_code = value.contains(char::is_alphabetic) && value.contains(['.', '(', '[']);

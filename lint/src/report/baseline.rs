@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context as _, anyhow, bail, ensure};
-use bellwether_java::properties;
+use bellwether_java::text;
 use serde_json::Value;
 
 use super::{Report, UNREAD};
@@ -27,6 +27,7 @@ const FIELDS: [&str; 5] = ["file", "id", "subject", "setting", "checksum"];
 /// The values of [`FIELDS`]. Those that do not apply are empty.
 type Key = [String; 5];
 
+/// The findings and unread lines that a project has accepted.
 pub struct Baseline {
     /// The canonical folder of the file. The paths of its entries start there.
     folder: PathBuf,
@@ -45,6 +46,7 @@ pub struct Baselined {
 }
 
 impl Baseline {
+    /// Reads a file that `--write-baseline` wrote.
     pub fn read(path: &Path) -> anyhow::Result<Baseline> {
         let read = || {
             let (version, counts) = parse(&bytes_of(path)?)?;
@@ -58,7 +60,7 @@ impl Baseline {
         let write = || {
             ensure!(path != Path::new(STDIN), "give the name of a file");
             match path.metadata() {
-                Ok(old) if old.is_file() && (old.len() == 0 || is_baseline(&bytes_of(path)?)) => {}
+                Ok(old) if old.is_file() && (old.len() == 0 || is_baseline(&text::decode(&bytes_of(path)?))) => {}
                 Ok(_) => bail!("it exists, and is not a baseline"),
                 Err(error) if error.kind() == ErrorKind::NotFound => {}
                 Err(error) => bail!(error),
@@ -115,8 +117,9 @@ fn bytes_of(path: &Path) -> anyhow::Result<Vec<u8>> {
 
 /// The version of the format, and the entries.
 fn parse(bytes: &[u8]) -> anyhow::Result<(u64, BTreeMap<Key, u64>)> {
-    ensure!(is_baseline(bytes), "it is not a file that --write-baseline wrote");
-    let text = properties::decode(bytes).map_err(|(line, why)| anyhow!("line {line}: {why}"))?;
+    let text = text::decode(bytes);
+    text::check_file(&text).map_err(|(line, why)| anyhow!("line {line}: {why}"))?;
+    ensure!(is_baseline(&text), "it is not a file that --write-baseline wrote");
     let all: Value = serde_json::from_str(&text)?;
     let version = all[BASELINE_KEY].as_u64().filter(|version| (1..=VERSION).contains(version));
     let version = version.with_context(|| format!("its format is not version 1 or {VERSION}"))?;

@@ -1,6 +1,7 @@
 //! Parses Java's properties files and `.env` files.
 
-use bellwether_java::properties::{self, Malformed};
+use bellwether_java::properties;
+use bellwether_java::text::Malformed;
 
 use super::Node;
 use crate::allow;

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use bellwether_java::properties::Malformed;
+use bellwether_java::text::Malformed;
 use saphyr_parser::{Event, Parser, ScalarStyle};
 
 use super::{Node, Value};

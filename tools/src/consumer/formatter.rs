@@ -55,7 +55,7 @@ impl Formatter {
                 Some(Some("OffsetsMessageFormatter")) => (false, true),
                 _ => return unsupported(format_args!("--formatter {}", class.unwrap_or_default())),
             };
-        let mut properties = Properties::load(options.one("formatter-config")?)?;
+        let mut properties = Properties::load(options.one("formatter-config")?, |_| true)?;
         properties.set_default("print.value", "true");
         for (option, key) in [("key-deserializer", "key.deserializer"), ("value-deserializer", "value.deserializer")] {
             options

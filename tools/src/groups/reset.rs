@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use bellwether_client::{EARLIEST, LATEST};
+use bellwether_java::text;
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::OffsetCommitRequest;
 
@@ -208,10 +209,11 @@ fn quoted(cell: &str) -> String {
 
 /// A group's rows in a file of `[GROUP,]TOPIC,PARTITION,OFFSET`. Only a group's name can contain a comma or a quote.
 fn from_file(options: &Options, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
-    let file = read(options.one("from-file")?.unwrap_or_default());
-    let file = file.or_else(|failure| throw(RUNTIME, failure.caught()?.to_string()))?;
+    let path = options.one("from-file")?.unwrap_or_default();
+    let file = read(path).or_else(|failure| throw(RUNTIME, failure.caught()?.to_string()))?;
     let mut offsets = Vec::new();
-    for line in String::from_utf8_lossy(&file).lines().filter(|line| !line.is_empty()) {
+    let text = text::decode_value(&file).or_else(|why| throw(RUNTIME, format!("{path}: {why}")))?;
+    for line in text.lines().filter(|line| !line.is_empty()) {
         let unquoted = |cell: &str| {
             cell.strip_prefix('"')
                 .and_then(|it| it.strip_suffix('"'))

@@ -2,11 +2,12 @@
 
 use std::path::Path;
 
-use bellwether_java::properties::{self, Entry, Malformed};
+use bellwether_java::properties::{self, Entry};
+use bellwether_java::text::Malformed;
 
-use super::effect::{warn_in, warn_of_value};
+use super::effect::{has_effect, warn_in, warn_of_value};
 use super::table::BrokerConfig;
-use super::{Config, ConfigError, alias, is_known, unknown};
+use super::{Config, ConfigError, ZOOKEEPER_CONNECT, alias, is_known, unknown};
 
 /// Whether another source sets this configuration, so that its value in the file does not matter.
 type IsOverridden<'a> = &'a dyn Fn(&str) -> bool;
@@ -48,7 +49,8 @@ impl Config {
         let named = |name: &str| entries.iter().find(|entry| entry.key == name);
         let refused = |key: &str, error| if is_overridden(key) { Ok(()) } else { Err(error) };
         let mut taken = Vec::new();
-        for Entry { line, key, value, .. } in &entries {
+        for entry in &entries {
+            let Entry { line, key, value } = entry;
             let wrong = |why: String| ConfigError(format!("{}: {why}", at(*line)));
             match (key.as_str(), alias(key).and_then(named)) {
                 // log.dirs overrides log.dir, whichever comes first.
@@ -67,6 +69,11 @@ impl Config {
                     continue;
                 }
                 _ => {}
+            }
+            let is_used = has_effect(key) || key == ZOOKEEPER_CONNECT;
+            if is_used && let Err(why) = entry.check_text() {
+                refused(key, ConfigError(format!("{file}{why}")))?;
+                continue;
             }
             if !is_known(key) {
                 match key.starts_with("zookeeper.") && named("process.roles").is_none() {

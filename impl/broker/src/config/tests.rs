@@ -24,6 +24,53 @@ fn kafka_names_are_accepted_and_the_last_value_wins() {
     assert_eq!(config.check(), Ok(()));
 }
 
+/// Reads a server.properties with these bytes. An error starts with the name of the file.
+fn read_bytes(bytes: &[u8]) -> Result<Config, String> {
+    let dir = tempfile::tempdir().unwrap();
+    let path = dir.path().join("server.properties");
+    std::fs::write(&path, bytes).unwrap();
+    let mut config = Config::default();
+    config.read_file(&path).map_err(|error| error.0.replace(&*path.to_string_lossy(), "server.properties"))?;
+    Ok(config)
+}
+
+#[test]
+fn a_file_has_the_same_settings_with_crlf_with_a_byte_order_mark_and_in_utf_16() {
+    let clean = "min.insync.replicas=2\nbroker.rack=Zürich\n";
+    let expected = read_bytes(clean.as_bytes()).unwrap();
+    assert_eq!((expected.min_isr, expected.text("broker.rack")), (2, "Zürich"));
+    let crlf = clean.replace('\n', "\r\n");
+    let marked = format!("\u{feff}{crlf}");
+    let little_endian = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let big_endian = marked.encode_utf16().flat_map(u16::to_be_bytes).collect();
+    for bytes in [crlf.into_bytes(), marked.into_bytes(), little_endian, big_endian] {
+        assert_eq!(read_bytes(&bytes).unwrap().given, expected.given, "{bytes:?}");
+    }
+}
+
+#[test]
+fn latin_1_does_no_harm_in_a_comment_or_in_an_unused_value() {
+    let config = read_bytes(b"# f\xfcr alle\nowner=M\xfcller\nsasl.kerberos.service.name=\xfc\nnode.id=3").unwrap();
+    assert_eq!(config.node_id, 3);
+}
+
+#[test]
+fn latin_1_in_a_used_value_is_an_error_that_does_not_quote_it() {
+    let why = "the value is not valid UTF-8: save the file as UTF-8, or write the character as \\uXXXX";
+    let secrets = ["ssl.key.password", "listener.name.a.ssl.key.password", "listener.name.a.plain.sasl.jaas.config"];
+    for key in ["broker.rack", "log.dirs", "super.users"].into_iter().chain(secrets) {
+        let error = read_bytes(&[b"node.id=3\n", key.as_bytes(), b"=gr\xfcn"].concat()).err();
+        assert_eq!(error, Some(format!("server.properties: line 2: {key}: {why}")));
+    }
+}
+
+#[test]
+fn utf_16_without_a_byte_order_mark_is_an_error() {
+    let bytes = Vec::from_iter("node.id=3\n".encode_utf16().flat_map(u16::to_le_bytes));
+    let error = read_bytes(&bytes).err().unwrap();
+    assert!(error.starts_with("server.properties: line 1: it has a NUL character"), "{error}");
+}
+
 #[test]
 fn unknown_names_and_bad_values_have_clear_messages() {
     let mut config = Config::default();

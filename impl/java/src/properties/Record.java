@@ -44,10 +44,9 @@ public class Record {
             "a=\u0085b\u00a0\n",
             "",
         }) {
-            record(file, StandardCharsets.ISO_8859_1, "");
+            record(file, StandardCharsets.UTF_8, "");
         }
         String words = "broker.rack=Z\u00fcrich \u20ac \ud83d\ude00\nnode.id=7\n";
-        record("broker.rack=Z\u00fcrich\n", StandardCharsets.ISO_8859_1, "");
         record(words, StandardCharsets.UTF_8, "");
         record(words, StandardCharsets.UTF_8, "\ufeff");
         record(words, StandardCharsets.UTF_16LE, "\ufeff");
@@ -58,12 +57,12 @@ public class Record {
             for (int left = 3 + random.nextInt(22); left > 0; left--) {
                 file.append(PIECES[random.nextInt(PIECES.length)]);
             }
-            record(file.toString(), StandardCharsets.ISO_8859_1, "");
+            record(file.toString(), StandardCharsets.UTF_8, "");
         }
         System.out.println("[\n" + String.join(",\n", cases) + "\n]");
     }
 
-    /** Kafka reads bytes as Latin-1. What has another encoding is to be read as Java reads it when it is told. */
+    /** Kafka reads bytes as Latin-1. We read a file as Java does when it is told the encoding. */
     private static void record(String file, Charset charset, String mark) throws Exception {
         byte[] bytes = (mark + file).getBytes(charset);
         Properties properties = new Properties();

@@ -108,7 +108,6 @@ fn find_route(method: &str, segments: &[String]) -> Result<(Route, Vec<String>),
 }
 
 fn parse_body(body: &[u8]) -> Result<Object, Error> {
-    let body = body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(body);
     if body.trim_ascii().is_empty() {
         return Ok(Object::new());
     }

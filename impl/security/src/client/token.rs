@@ -5,12 +5,13 @@ use std::time::Duration;
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use bellwether_env::time::{self, Instant};
+use bellwether_java::text;
 use parking_lot::Mutex;
 use serde_json::{Map, Value, json};
 
-use crate::http::Url;
+use crate::http::{Form, Url};
 use crate::sasl::bearer::unsigned;
-use crate::settings::{Result, Secret, Settings, text_of, wrong};
+use crate::settings::{Result, Secret, Settings, wrong};
 use crate::unsupported::{self, OF_TOKENS};
 
 const ENDPOINT: &str = "sasl.oauthbearer.token.endpoint.url";
@@ -24,7 +25,7 @@ pub(super) struct TokenSource {
 enum Source {
     Fixed(String),
     Unsigned { claims: Map<String, Value>, seconds: i64 },
-    Provider { url: Url, authorization: Secret, form: String, kept: Mutex<Option<(String, Instant)>> },
+    Provider { url: Url, form: Form, kept: Mutex<Option<(String, Instant)>> },
 }
 
 impl TokenSource {
@@ -53,11 +54,15 @@ impl TokenSource {
         let id = either(&["sasl.oauthbearer.client.credentials.client.id", "sasl.oauthbearer.client.id"], "clientId");
         let secret = ["sasl.oauthbearer.client.credentials.client.secret", "sasl.oauthbearer.client.secret"];
         let both = format!("{}:{}", id.unwrap_or_default(), either(&secret, "clientSecret").unwrap_or_default());
-        let scope = either(&["sasl.oauthbearer.scope"], "scope").map(|scope| format!("&scope={}", escaped(scope)));
+        let mut fields = form_urlencoded::Serializer::new(String::new());
+        fields.append_pair("grant_type", "client_credentials");
+        if let Some(scope) = either(&["sasl.oauthbearer.scope"], "scope") {
+            fields.append_pair("scope", scope);
+        }
+        let authorization = Secret::new(format!("Basic {}", BASE64_STANDARD.encode(both)));
         let source = Source::Provider {
             url: Url::new(ENDPOINT, url, &provider_trust(settings, options))?,
-            authorization: Secret::new(format!("Basic {}", BASE64_STANDARD.encode(both))),
-            form: format!("grant_type=client_credentials{}", scope.unwrap_or_default()),
+            form: Form { authorization, fields: fields.finish() },
             kept: Mutex::default(),
         };
         Ok(TokenSource { source, extensions })
@@ -81,14 +86,15 @@ impl TokenSource {
                 claims.extend([("iat".into(), json!(now)), ("exp".into(), json!(now.saturating_add(*seconds)))]);
                 Ok(unsigned(&claims.into()))
             }
-            Source::Provider { url, authorization, form, kept } => {
+            Source::Provider { url, form, kept } => {
                 if let Some(file) = url.read_file() {
-                    return Ok(text_of(&file?).trim().to_owned());
+                    let token = text::decode_value(&file?).map_err(|why| wrong(ENDPOINT, why))?;
+                    return Ok(token.trim().to_owned());
                 }
                 if let Some((token, _)) = kept.lock().as_ref().filter(|(_, until)| time::now() < *until) {
                     return Ok(token.clone());
                 }
-                let response = url.fetch(Some((&text_of(authorization.expose()), form))).await?;
+                let response = url.fetch(Some(form)).await?;
                 let response: Value = serde_json::from_slice(&response).unwrap_or_default();
                 let token = response.get("access_token").and_then(Value::as_str);
                 let token = token.ok_or_else(|| wrong(ENDPOINT, "its response has no access_token"))?.to_owned();
@@ -104,12 +110,4 @@ impl TokenSource {
 fn provider_trust(settings: &Settings, options: &Settings) -> Settings {
     let of_librdkafka = settings.with_prefix("https.ca.").map(|(rest, value)| (format!("ssl.ca.{rest}"), value));
     options.with_prefix("").map(|(name, value)| (name.to_owned(), value)).chain(of_librdkafka).collect()
-}
-
-/// Percent-encodes the value of a form field.
-fn escaped(text: &str) -> String {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
-    text.bytes()
-        .map(|byte| if is_plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") })
-        .collect()
 }

@@ -4,13 +4,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_env::time::{self, Instant};
+use bellwether_java::text;
 use ring::signature::{self, RsaPublicKeyComponents, UnparsedPublicKey};
 use serde_json::Value;
 use tokio::sync::Mutex;
 
 use super::bearer::decode;
 use crate::http::Url;
-use crate::settings::{Result, text_of, wrong};
+use crate::settings::{Result, wrong};
 
 /// The minimum time between two requests to the provider, so that tokens with unknown keys cannot flood it.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -69,7 +70,7 @@ impl KeySet {
 }
 
 fn parse(url: &Url, bytes: &[u8]) -> Result<Arc<[Value]>> {
-    let set: Value = serde_json::from_str(&text_of(bytes)).unwrap_or_default();
+    let set: Value = serde_json::from_str(&text::decode(bytes)).unwrap_or_default();
     let keys = set.get("keys").and_then(Value::as_array);
     keys.map(|keys| keys.as_slice().into()).ok_or_else(|| wrong(url.setting, "it has no JSON object with \"keys\""))
 }

@@ -1,7 +1,6 @@
 //! The names in a certificate, as Java writes them.
 
 use std::collections::BTreeSet;
-use std::fmt::Write as _;
 
 use x509_parser::asn1_rs::{Tag, ToDer as _};
 use x509_parser::parse_x509_certificate;
@@ -52,9 +51,7 @@ fn attribute(attribute: &AttributeTypeAndValue<'_>) -> Option<String> {
     };
     let mut out = format!("{}=", keyword.unwrap_or(&id));
     let Some(text) = text.filter(|_| keyword.is_some()) else {
-        out.push('#');
-        value.to_der_vec().ok()?.iter().try_for_each(|byte| write!(out, "{byte:02x}")).ok()?;
-        return Some(out);
+        return Some(format!("{out}#{}", hex::encode(value.to_der_vec().ok()?)));
     };
     let inner = text.len() - text.trim_start_matches([' ', '\r']).len()..text.trim_end_matches([' ', '\r']).len();
     for (at, c) in text.char_indices() {

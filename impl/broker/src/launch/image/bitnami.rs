@@ -2,6 +2,7 @@
 
 use anyhow::{Context as _, bail, ensure};
 use bellwether_env::{fs, process};
+use bellwether_java::text;
 use bellwether_security::jaas::quoted;
 use bellwether_security::sasl::Mechanism;
 
@@ -193,7 +194,7 @@ impl<'a> Variables<'a> {
             let pem = [("ssl.keystore.key", "keystore.key"), ("ssl.keystore.certificate.chain", "keystore.pem")];
             if kind == "PEM" {
                 for (key, path) in pem.into_iter().filter_map(|(key, name)| Some((key, find(&in_folder(name))?))) {
-                    set_default(config, key, &fs::read_to_string(&path).context(path)?)?;
+                    set_default(config, key, &text::decode(&fs::read(&path).context(path)?))?;
                 }
             } else if let Some(path) = find(&in_folder("keystore.jks")) {
                 config.set("ssl.keystore.location", &path)?;

@@ -2,6 +2,7 @@
 
 use anyhow::{Context as _, bail};
 use bellwether_env::fs;
+use bellwether_java::text;
 
 use super::files::locate;
 use super::listeners;
@@ -67,6 +68,7 @@ fn provided(key: &str, file: &str) -> anyhow::Result<String> {
         return locate(&path).with_context(|| format!("there is no {path}"));
     }
     let Some(path) = locate(&path) else { bail!("it must name a file in {FOLDER} that holds the password") };
-    let password = fs::read_to_string(path).context("cannot read its file")?;
-    Ok(password.trim_start_matches('\u{feff}').trim().to_owned())
+    let bytes = fs::read(path).context("cannot read its file")?;
+    let password = text::decode_value(&bytes).map_err(anyhow::Error::msg).context("cannot read its file")?;
+    Ok(password.trim().to_owned())
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::anyhow;
 use bellwether_env::{fs, process};
+use bellwether_java::text;
 
 use super::INITIAL_CONTROLLERS;
 use super::security::JVM_OPTIONS;
@@ -70,7 +71,7 @@ const MAY_BE_EMPTY: &str = "_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM";
 /// empty.
 pub(in crate::launch) fn value(name: &str) -> Option<String> {
     let text = from_file(name).ok().flatten().or_else(|| process::variable(name))?;
-    Some(text.trim_start_matches('\u{feff}').trim().to_owned()).filter(|value| !value.is_empty())
+    Some(text.trim().to_owned()).filter(|value| !value.is_empty())
 }
 
 /// Whether a variable switches something on.
@@ -85,7 +86,8 @@ fn from_file(name: &str) -> anyhow::Result<Option<String>> {
     // The variable may hold the password itself by mistake.
     let shown = if name.contains("PASSWORD") { "its file" } else { file };
     let repair = "mount the file so that the container's user can read it";
-    fs::read_to_string(file).map(Some).map_err(|error| anyhow!("{name}_FILE: cannot read {shown}: {error}; {repair}"))
+    let bytes = fs::read(file).map_err(|error| anyhow!("{name}_FILE: cannot read {shown}: {error}; {repair}"))?;
+    text::decode_value(&bytes).map(Some).map_err(|why| anyhow!("{name}_FILE: cannot read {shown}: {why}"))
 }
 
 /// Fails if a variable names a file that cannot be read. Its default, such as a public password, must not apply then.

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, anyhow};
 use bellwether_env::{fs, process};
-use bellwether_java::properties;
+use bellwether_java::{properties, text};
 use bellwether_trace::IntoMap as _;
 
 use super::{CLIENT_PORT, security};
@@ -80,7 +80,10 @@ impl ZooKeeper {
             get(key, variables).map(parse).transpose()
         };
         let configured_dir = get("dataDir", &["ZOOKEEPER_DATA_DIR", "ZOO_DATA_DIR"]).map(|(_, dir)| dir);
-        let stored_id = || fs::read_to_string(format!("{}/myid", configured_dir.as_ref()?)).ok()?.trim().parse().ok();
+        let stored_id = || {
+            let bytes = fs::read(format!("{}/myid", configured_dir.as_ref()?)).ok()?;
+            text::decode(&bytes).trim().parse().ok()
+        };
         let id: Option<u16> = number("myid", &["ZOOKEEPER_SERVER_ID", "ZOO_SERVER_ID", "ZOO_MY_ID"])?;
         let id = id.or_else(stored_id).unwrap_or(1);
         let lines = file.iter().filter(|(key, _)| key.starts_with("server.")).map(|(key, at)| format!("{key}={at} "));
@@ -126,9 +129,18 @@ fn is_for_broker() -> bool {
         || configures_node() && !any(&["ZOOKEEPER_CLIENT_PORT", "ALLOW_ANONYMOUS_LOGIN", "ZOO_MY_ID"])
 }
 
+/// Whether [`ZooKeeper::read`] takes the value of this key from a file.
+fn is_used(key: &str) -> bool {
+    let keys = ["dataDir", "myid", "servers", "clientPort", "secureClientPort", "clientPortAddress"];
+    keys.contains(&key) || key.starts_with("server.")
+}
+
 pub(super) fn read_file(path: &Path) -> anyhow::Result<BTreeMap<String, String>> {
     let bytes = fs::read_configuration(path, 1 << 20).with_context(|| path.display().to_string())?;
     let entries = properties::read(&bytes).map_err(|(line, why)| anyhow!("{}: line {line}: {why}", path.display()))?;
+    for entry in entries.iter().filter(|entry| is_used(&entry.key)) {
+        entry.check_text().map_err(|why| anyhow!("{}: {why}", path.display()))?;
+    }
     Ok(entries.into_iter().map(|entry| (entry.key, entry.value.trim().to_owned())).into_map())
 }
 

@@ -134,7 +134,6 @@ impl<'a> Linker<'a> {
 }
 
 fn read(path: &str, text: &str) -> Result<Source, String> {
-    let text = text.trim_start_matches('\u{feff}');
     // A text with a definition has a semicolon or a brace, so it is not base64.
     let mut source = match BASE64_STANDARD.decode(text.trim()) {
         Ok(encoded) if encoded.is_empty() => return Err("the schema is empty".to_owned()),
