@@ -11,6 +11,7 @@ mod maven;
 mod packages;
 mod projects;
 mod range;
+mod toml;
 
 use std::cell::{OnceCell, RefCell};
 use std::collections::{BTreeMap, HashMap};
@@ -20,7 +21,7 @@ use std::rc::Rc;
 pub(crate) use self::libraries::Library;
 use self::manifest::{Ecosystem, Manifest, Role};
 use self::range::Range;
-use crate::place::Place;
+use crate::place::{Place, Unread};
 use crate::repository::{Repository, normalised};
 use crate::settings::Entry;
 
@@ -85,17 +86,26 @@ impl<'a> Dependencies<'a> {
                     let starter = || self.is_foreign_starter(ecosystem, &package.name).then_some(Library::Other);
                     let Some(library) = Library::named(ecosystem, &package.name).or_else(starter) else { continue };
                     let (name, place) = (package.name.clone(), package.place.clone());
-                    // The folder may also have manifests that are ignored, or that the user did not name.
-                    let file = std::ffi::OsStr::new(&*place.file);
-                    if self.repository.paths.binary_search_by(|path| path.as_os_str().cmp(file)).is_ok()
-                        && !self.repository.is_left_out(Path::new(file))
-                    {
+                    if self.is_linted(&place) {
                         all.push(Dependency { library, name, language: ecosystem.language(), place });
                     }
                 }
             }
         }
         all
+    }
+
+    /// The manifests that may name a Kafka library, but are malformed.
+    pub(crate) fn unread(&self) -> Vec<Unread> {
+        let manifests = self.roots().flat_map(|root| self.manifests_of(root));
+        manifests.flat_map(|manifest| manifest.unread.clone()).filter(|unread| self.is_linted(&unread.place)).collect()
+    }
+
+    /// A project's folder may also have manifests that are ignored, or that the user did not name.
+    fn is_linted(&self, place: &Place) -> bool {
+        let file = std::ffi::OsStr::new(&*place.file);
+        self.repository.paths.binary_search_by(|path| path.as_os_str().cmp(file)).is_ok()
+            && !self.repository.is_left_out(Path::new(file))
     }
 
     /// The folders that have a manifest of any kind.
@@ -180,6 +190,9 @@ impl<'a> Dependencies<'a> {
             return self.remembered(of, Some(parent_in_git(folder)?));
         }
         let [manifests, locks] = [false, true].map(|locks| self.chain(folder, ecosystem, locks));
+        if manifests.iter().chain(&locks).any(|manifest| manifest.hides_versions) {
+            return Some(Range::ANY);
+        }
         match of {
             Versioned::Client(Library::KafkaClients) => jvm::kafka(jvm::CLIENTS, &manifests, &locks),
             Versioned::Client(library) => packages::version(library, ecosystem, &manifests, &locks),

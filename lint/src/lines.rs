@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use crate::allow;
-use crate::place::Place;
+use crate::place::{LineStarts, Place};
 use crate::repository::Repository;
 use crate::source::{Document, Format};
 
@@ -25,7 +25,7 @@ pub struct Lines(HashMap<Arc<str>, FileLines>);
 struct FileLines {
     document: Arc<Document>,
     /// Where each line starts, and what comments accept. Most files have no finding, and so need neither.
-    starts: OnceCell<Vec<usize>>,
+    starts: OnceCell<LineStarts>,
     accepted: OnceCell<HashSet<(usize, String)>>,
 }
 
@@ -49,9 +49,8 @@ impl Lines {
     pub(crate) fn get(&self, place: &Place) -> Option<&str> {
         let (file, line) = (self.0.get(&place.file)?, place.line?);
         let text = &file.document.text;
-        let starts =
-            file.starts.get_or_init(|| [0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect());
-        text.get(*starts.get(line.checked_sub(1)?)?..starts.get(line).map_or(text.len(), |next| next - 1))
+        let starts = file.starts.get_or_init(|| LineStarts::of(text));
+        text.get(starts.offset_of(line)?..starts.offset_of(line + 1).map_or(text.len(), |next| next - 1))
     }
 
     /// Whether a comment accepts findings with this id here. For a whole file, the comment is on its first line.

@@ -1,4 +1,4 @@
-//! Finds coordinates and variables in Gradle's scripts, catalogs and lock files, and in those of sbt and Bazel.
+//! Finds coordinates and variables in Gradle's scripts and lock files, and in those of sbt and Bazel.
 //!
 //! Scripts are programs, so this only knows the usual ways to write a line. A version in any other form stays unknown.
 
@@ -6,7 +6,7 @@ use super::manifest::{Ecosystem, Manifest, Role, is_for_tests, lines};
 use crate::source::Document;
 
 /// The plugins that choose the versions of libraries.
-const PLUGINS: [&str; 2] = ["org.springframework.boot", "io.quarkus"];
+pub(super) const PLUGINS: [&str; 2] = ["org.springframework.boot", "io.quarkus"];
 /// Stands for a version that is written in a form that is not read.
 const UNKNOWN: &str = "?";
 
@@ -26,8 +26,7 @@ impl Token<'_> {
 }
 
 pub(super) fn read(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
-    let is_catalog = document.name.ends_with("toml");
-    let (mut in_versions, mut in_tests) = (false, false);
+    let mut in_tests = false;
     for (place, line) in lines(document, &["//", "/*", "#"]) {
         if document.name == "gradle.properties" {
             line.split_once(['=', ':'])
@@ -35,17 +34,8 @@ pub(super) fn read(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
                 .for_each(|(name, value)| manifest.define(name.trim(), value.trim()));
             continue;
         }
-        if line.starts_with('[') {
-            in_versions = is_catalog && line == "[versions]";
-        }
         let tokens = tokens(line);
-        if let (true, [name, .., value]) = (in_versions, &tokens[..]) {
-            manifest.define(&in_catalog(name.text), value.text);
-            continue;
-        }
-        if !is_catalog {
-            variables(&tokens, manifest);
-        }
+        variables(&tokens, manifest);
         let has = |is_it: fn(&str) -> bool| tokens.iter().any(|token| !token.is_string && is_it(token.text));
         // The arguments of one configuration can span lines.
         let continues = in_tests && tokens.first().is_some_and(|token| token.is_string);
@@ -56,7 +46,7 @@ pub(super) fn read(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
         }
         let only_chooses = has(|word| matches!(word, "force" | "dependency" | "classpath"));
         let positional = (0..tokens.len()).filter_map(|at| coordinates(&tokens[at..]));
-        let version = named_version(&tokens);
+        let version = after(&tokens, "version").map(|version| version.value());
         for (name, own) in named_coordinates(&tokens).map(|name| (name, None)).into_iter().chain(positional).take(64) {
             let version = own.or_else(|| version.clone()).unwrap_or_default();
             manifest.add(&name, &version, if only_chooses { Role::Version } else { Role::Direct }, place.clone());
@@ -84,7 +74,7 @@ pub(super) fn lock(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
 }
 
 /// The name by which a script refers to a catalog's version.
-fn in_catalog(name: &str) -> String {
+pub(super) fn in_catalog(name: &str) -> String {
     format!("libs.versions.{}", name.replace(['-', '_'], "."))
 }
 
@@ -109,13 +99,6 @@ fn named_coordinates(tokens: &[Token<'_>]) -> Option<String> {
     match after(tokens, "id").filter(|id| PLUGINS.contains(&id.text)) {
         Some(id) => Some(format!("{}:plugin", id.text)),
         None => Some(format!("{}:{}", after(tokens, "group")?.text, after(tokens, "name")?.text)),
-    }
-}
-
-fn named_version(tokens: &[Token<'_>]) -> Option<String> {
-    match after(tokens, "version.ref").or_else(|| after(tokens, "ref")) {
-        Some(name) => Some(format!("${{{}}}", in_catalog(name.text))),
-        None => after(tokens, "version").map(|version| version.value()),
     }
 }
 

@@ -3,10 +3,10 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use super::libraries::is_among;
-use super::{gradle, maven, packages};
-use crate::place::Place;
-use crate::repository::{Repository, files_in};
+use super::libraries::{Library, is_among};
+use super::{gradle, maven, packages, toml};
+use crate::place::{Place, Unread};
+use crate::repository::{Repository, files_in, refusal};
 use crate::source::{Document, Format};
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -28,6 +28,11 @@ impl Ecosystem {
             Ecosystem::Npm => "JavaScript",
             Ecosystem::Other(language) => language,
         }
+    }
+
+    /// Whether a file can choose the version of a library without naming it, as Spring Boot's parent does.
+    fn has_platforms(self) -> bool {
+        self == Ecosystem::Jvm
     }
 }
 
@@ -56,6 +61,10 @@ pub(super) struct Manifest {
     /// The name by which other projects depend on it: its artifact id, its Go module, or its name in `package.json`.
     pub(super) artifact: Option<String>,
     pub(super) parent: Option<maven::Parent>,
+    /// Whether a file that may choose a version could not be read. No other file may then stand in for it.
+    pub(super) hides_versions: bool,
+    /// The malformed files that may name a Kafka library.
+    pub(super) unread: Vec<Unread>,
 }
 
 /// The names of some files, their ecosystem, and their parser.
@@ -71,8 +80,10 @@ const MANIFESTS: &[Kind] = &[
     ("go.mod", Ecosystem::Go, packages::go),
     ("package.json", Ecosystem::Npm, packages::json),
     ("requirements*.txt *requirements.txt requirements*.in", Ecosystem::Python, packages::requirements),
-    ("pyproject.toml Pipfile setup.py setup.cfg", Ecosystem::Python, packages::python_project),
-    ("Cargo.toml", Ecosystem::Other("Rust"), packages::cargo),
+    ("pyproject.toml Pipfile", Ecosystem::Python, toml::python_project),
+    ("setup.cfg", Ecosystem::Python, packages::setup_cfg),
+    ("setup.py", Ecosystem::Python, packages::setup_py),
+    ("Cargo.toml", Ecosystem::Other("Rust"), toml::cargo),
     ("Gemfile *.gemspec", Ecosystem::Other("Ruby"), packages::names),
     ("*.csproj *.fsproj packages.config", Ecosystem::Other(".NET"), packages::names),
     ("mix.exs", Ecosystem::Other("Elixir"), packages::names),
@@ -84,7 +95,8 @@ const MANIFESTS: &[Kind] = &[
 
 /// Files that belong to the project of a folder above them, each with the path from that folder.
 const PARTS: &[(&str, Kind)] = &[
-    ("gradle", ("*.toml *.gradle *.gradle.kts", Ecosystem::Jvm, gradle::read)),
+    ("gradle", ("*.toml", Ecosystem::Jvm, toml::catalog)),
+    ("gradle", ("*.gradle *.gradle.kts", Ecosystem::Jvm, gradle::read)),
     ("buildSrc/src/main/kotlin", ("*.kt *.gradle.kts", Ecosystem::Jvm, gradle::read)),
     ("buildSrc/src/main/groovy", ("*.gradle", Ecosystem::Jvm, gradle::read)),
     ("project", ("Dependencies.scala Versions.scala plugins.sbt", Ecosystem::Jvm, gradle::read)),
@@ -97,7 +109,8 @@ const MACROS: Kind = ("*.bzl", Ecosystem::Jvm, gradle::read);
 const LOCKS: &[Kind] = &[
     ("gradle.lockfile", Ecosystem::Jvm, gradle::lock),
     ("package-lock.json npm-shrinkwrap.json yarn.lock pnpm-lock.yaml", Ecosystem::Npm, packages::lock),
-    ("poetry.lock uv.lock pdm.lock Pipfile.lock", Ecosystem::Python, packages::lock),
+    ("poetry.lock uv.lock pdm.lock", Ecosystem::Python, toml::python_lock),
+    ("Pipfile.lock", Ecosystem::Python, packages::lock),
     ("constraints.txt", Ecosystem::Python, packages::requirements),
 ];
 
@@ -120,11 +133,13 @@ impl Manifest {
         let mut read = |folder: &Path, kinds: &[Kind]| {
             for path in files_in(folder) {
                 let name = path.file_name().unwrap_or_default().to_string_lossy();
-                // A file that cannot be loaded names no version.
-                if let Some((.., parse)) = kinds.iter().find(|kind| kind.1 == ecosystem && is_among(&name, kind.0))
-                    && let Ok(Some(document)) = repository.load(&path, Format::Text)
-                {
-                    parse(&document, ecosystem, &mut manifest);
+                let Some((.., parse)) = kinds.iter().find(|kind| kind.1 == ecosystem && is_among(&name, kind.0)) else {
+                    continue;
+                };
+                match repository.load(&path, Format::Text) {
+                    Ok(Some(document)) => parse(&document, ecosystem, &mut manifest),
+                    Ok(None) => {}
+                    Err(_) => manifest.hides_versions |= ecosystem.has_platforms(),
                 }
             }
         };
@@ -140,7 +155,18 @@ impl Manifest {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.packages.is_empty() && self.variables.is_empty()
+        self.packages.is_empty() && self.variables.is_empty() && !self.hides_versions
+    }
+
+    /// Records that a file is malformed, as a template often is. That matters only if it may concern Kafka.
+    pub(super) fn refuse(&mut self, document: &Document, ecosystem: Ecosystem, line: usize, why: &str) {
+        let text = document.text.to_ascii_lowercase();
+        let mut words = text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-');
+        let may_name_library = words.any(|word| word.contains("kafka") || Library::named(ecosystem, word).is_some());
+        if may_name_library {
+            self.unread.push(refusal(&document.place_of(line), why));
+        }
+        self.hides_versions |= may_name_library || ecosystem.has_platforms();
     }
 
     pub(super) fn add(&mut self, name: &str, version: &str, role: Role, place: Place) {

@@ -1,4 +1,5 @@
 //! Reads the manifests and lock files of Go, Python and npm, and the names of libraries in those of other languages.
+//! [`super::toml`] reads those in TOML.
 
 use std::rc::Rc;
 
@@ -69,7 +70,7 @@ pub(super) fn json(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
     }
 }
 
-/// In the lock files of npm and Python, a line names a package. Its version follows an `@`, or is the next `version`.
+/// In the lock files of npm and Pipenv, a line names a package. Its version follows an `@`, or is the next `version`.
 pub(super) fn lock(document: &Document, ecosystem: Ecosystem, manifest: &mut Manifest) {
     let mut package = None;
     for (number, line) in (1..).zip(document.text.lines()) {
@@ -101,7 +102,7 @@ pub(super) fn requirements(document: &Document, _: Ecosystem, manifest: &mut Man
 }
 
 /// Such as `Kafka_Python[lz4] >= 2.0 ; python_version < "3.12"`.
-fn requirement(text: &str, place: Place, manifest: &mut Manifest) {
+pub(super) fn requirement(text: &str, place: Place, manifest: &mut Manifest) {
     let text = text.rsplit("#egg=").next().unwrap_or(text).trim();
     let (name, rest) =
         text.split_at(text.find(|c: char| !c.is_alphanumeric() && !"-_.".contains(c)).unwrap_or(text.len()));
@@ -112,56 +113,55 @@ fn requirement(text: &str, place: Place, manifest: &mut Manifest) {
     }
 }
 
-/// `pyproject.toml`, `Pipfile`, `setup.cfg` and `setup.py`.
-pub(super) fn python_project(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
+pub(super) fn setup_cfg(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
+    for Assignment { section, key, value, place } in assignments(document) {
+        if section == "options.extras_require" || (section, key) == ("options", "install_requires") {
+            requirement(value, place, manifest);
+        }
+    }
+}
+
+pub(super) fn setup_py(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
+    for Assignment { key, value, place, .. } in assignments(document) {
+        if is_among(key, "name *description keywords packages") {
+            continue;
+        }
+        let strings = value.split(['"', '\'']).skip(1).step_by(2);
+        // By itself, `kafka` is more often a keyword or the name of an extra.
+        for text in strings.filter(|text| !is_among(text, "kafka Kafka*")) {
+            requirement(text, place.clone(), manifest);
+        }
+    }
+}
+
+/// One line of a value in `setup.cfg` or `setup.py`, with the last section and key before it.
+struct Assignment<'a> {
+    section: &'a str,
+    key: &'a str,
+    value: &'a str,
+    place: Place,
+}
+
+/// Leaves out the sections and keys for tests.
+fn assignments(document: &Document) -> Vec<Assignment<'_>> {
+    let mut all = Vec::new();
     let (mut section, mut key) = ("", "");
     for (place, line) in lines(document, &["#"]) {
         if line.starts_with('[') {
             (section, key) = (line.trim_matches(['[', ']']), "");
             continue;
         }
+        // A requirement such as `a>=1` or `a==1` assigns nothing.
         let assignment = line.split_once(['=', ':']).filter(|(name, value)| {
             !value.starts_with('=') && !name.contains(['<', '>', '~', '!', '@', ';', '[', ','])
         });
         let value = assignment.map_or(line, |(_, value)| value);
         key = assignment.map_or(key, |(name, _)| name.trim_matches([' ', '\t', '"', '\'']));
-        let mut strings = value.split(['"', '\'']).skip(1).step_by(2);
-        if section.len() + key.len() > LONGEST_KEY || is_for_tests(section) || is_for_tests(key) {
-            continue;
-        }
-        if is_among(section, "packages tool.poetry*.dependencies") {
-            let in_table = || value.split_once("version")?.1.split(['"', '\'']).nth(1);
-            let version = if value.contains('{') { in_table() } else { strings.next() };
-            if assignment.is_some() {
-                requirement(&format!("{key} {}", version.unwrap_or_default()), place, manifest);
-            }
-        } else if section == "options.extras_require" || (section, key) == ("options", "install_requires") {
-            requirement(value, place, manifest);
-        } else if section == "project.optional-dependencies" || (section, key) == ("project", "dependencies") {
-            strings.for_each(|text| requirement(text, place.clone(), manifest));
-        } else if document.name == "setup.py" && !is_among(key, "name *description keywords packages") {
-            // By itself, `kafka` is more often a keyword or the name of an extra.
-            strings
-                .filter(|text| !is_among(text, "kafka Kafka*"))
-                .for_each(|text| requirement(text, place.clone(), manifest));
+        if section.len() + key.len() <= LONGEST_KEY && !is_for_tests(section) && !is_for_tests(key) {
+            all.push(Assignment { section, key, value, place });
         }
     }
-}
-
-pub(super) fn cargo(document: &Document, _: Ecosystem, manifest: &mut Manifest) {
-    let mut in_dependencies = false;
-    for (place, line) in lines(document, &["#"]) {
-        let name = if let Some(section) = line.strip_prefix('[') {
-            in_dependencies = is_among(section, "dependencies] target.*.dependencies]");
-            section.trim_end_matches(']').strip_prefix("dependencies.")
-        } else {
-            let renamed = line.split_once("package = \"").map_or(line, |(_, name)| name);
-            renamed.split(['=', '.', '"']).next().filter(|_| in_dependencies && !line.contains("path ="))
-        };
-        if let Some(name) = name {
-            manifest.add(name.trim(), "", Role::Direct, place);
-        }
-    }
+    all
 }
 
 /// Finds the first line with the name of each library.

@@ -47,7 +47,7 @@ impl Dependencies<'_> {
         self.manifests_of(user).iter().flat_map(|own| &own.packages).any(|package| is_library(&package.name))
     }
 
-    fn manifests_of(&self, root: &Path) -> Vec<Rc<Manifest>> {
+    pub(super) fn manifests_of(&self, root: &Path) -> Vec<Rc<Manifest>> {
         let folder = normalised(&self.current_folder.join(root));
         let ecosystems = self.projects.get(&folder).into_iter().flat_map(|(_, ecosystems)| ecosystems);
         ecosystems.map(|ecosystem| self.manifest(&folder, *ecosystem, false)).collect()

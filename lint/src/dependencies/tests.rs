@@ -81,10 +81,19 @@ fn pythons_files_name_the_version() {
         &[("Pipfile", "[packages]\nkafka-python = \"==@V\"\n[dev-packages]\nkafka-python = \"==9\"")],
         &[("setup.py", "setup(name='a', keywords=['kafka'], install_requires=['b', 'kafka-python==@V'])")],
         &[("setup.cfg", "[options]\ninstall_requires =\n  a>=1\n  kafka-python==@V")],
-        &[open, ("uv.lock", "[[package]]\nname = \"kafka-python\"\nversion = \"@V\"\nname = \"b\"\nversion = \"9\"")],
+        &[
+            open,
+            (
+                "uv.lock",
+                "[[package]]\nname = \"kafka-python\"\nversion = \"@V\"\n[[package]]\nname = 'b'\nversion = '9'",
+            ),
+        ],
         &[open, ("app/Pipfile.lock", "{\n\"kafka-python\": {\n\"hashes\": [\n],\n\"version\": \"==@V\"\n}}")],
         &[open, ("app/requirements.txt", "kafka-python==@V")],
-        &[("app/requirements.txt", "kafka-python==@V"), ("poetry.lock", "name = \"kafka-python\"\nversion = \"9\"")],
+        &[
+            ("app/requirements.txt", "kafka-python==@V"),
+            ("poetry.lock", "[[package]]\nname = 'kafka-python'\nversion = '9'"),
+        ],
         &[("a/requirements.txt", "kafka-python==@V"), ("b/requirements.txt", "kafka-python~=@V")],
     ];
     for files in cases {
@@ -171,6 +180,64 @@ fn gradle_sbt_and_bazel_take_the_version_from_variables_catalogs_and_locks() {
         let text = format!("{start}\napi \"org.apache.kafka:kafka-clients:$v\"");
         assert_eq!(acks_in(Library::KafkaClients, &[("build.gradle", &text)], ""), "?", "{start}");
     }
+}
+
+#[test]
+fn a_version_in_a_pom_may_have_a_comment_or_be_cdata() {
+    for version in ["@V<!-- pinned -->", "<!-- pinned -->@V", "<![CDATA[@V]]>"] {
+        let text = pom("app", &[&needs(&format!("org.apache.kafka:kafka-clients:{version}"))]);
+        decides(Library::KafkaClients, ["2.8.2", "3.0.0"], "1", &[("pom.xml", &text)]);
+    }
+}
+
+#[test]
+fn a_pom_may_have_what_only_maven_accepts() {
+    let base = pom("base", &[&manages("org.apache.kafka:kafka-clients:@V")]);
+    let child = pom("app", &["<parent/>", "<compilerArguments><Xlint:all/></compilerArguments>", &needs(jvm::CLIENTS)]);
+    decides(Library::KafkaClients, ["2.8.2", "3.0.0"], "1", &[("pom.xml", &base), ("app/pom.xml", &child)]);
+}
+
+#[test]
+fn a_catalog_has_several_notations() {
+    for text in [
+        "[libraries]\na = 'org.apache.kafka:kafka-clients:@V'\na-test = 'org.apache.kafka:kafka-clients:9'",
+        "[libraries.a]\ngroup = 'org.apache.kafka'\nname = 'kafka-clients'\nversion = '@V'",
+        "[libraries]\na = { module = 'org.apache.kafka:kafka-clients', version = { strictly = '@V', prefer = '9' } }",
+    ] {
+        decides(Library::KafkaClients, ["2.8.2", "3.0.0"], "1", &[("gradle/libs.versions.toml", text)]);
+    }
+    for plugin in ["'org.springframework.boot:@V'", "{ id = 'org.springframework.boot', version = '@V' }"] {
+        let text = format!("[plugins]\nboot = {plugin}");
+        decides(Library::KafkaClients, ["2.5.15", "2.6.0"], "1", &[("gradle/libs.versions.toml", &text)]);
+    }
+}
+
+#[test]
+fn poetry_has_groups_and_lists_of_constraints() {
+    for text in [
+        "[tool.poetry.group.a.dependencies]\nkafka-python = '@V'\n[tool.poetry.group.dev.dependencies]\nkafka-python = '9'",
+        "[tool.poetry.dependencies]\nkafka-python = [\n{ version = '@V', python = '<3.12' },\n{ version = '^@V' }]",
+    ] {
+        decides(Library::KafkaPython, ["2.3.0", "3.0.0"], "1", &[("pyproject.toml", text)]);
+    }
+}
+
+#[test]
+fn no_other_project_stands_in_for_a_malformed_file() {
+    let new = pom("other", &[&needs("org.apache.kafka:kafka-clients:3.9.0")]);
+    let files = [("pom.xml", &*new), ("app/pom.xml", "<project><parent></project>")];
+    assert_eq!(acks_in(Library::KafkaClients, &files, ""), "?");
+    let template = "[project]\nname = {{ name }}\ndependencies = ['kafka-python==2.0.2']";
+    let files = [("requirements.txt", "kafka-python==3.0.0"), ("app/pyproject.toml", template)];
+    assert_eq!(acks_in(Library::KafkaPython, &files, ""), "?");
+}
+
+#[test]
+fn a_malformed_file_is_unread_if_it_may_name_a_library() {
+    let unread_lines =
+        |text| ask(&[("Cargo.toml", text)], "", |all, _| Vec::from_iter(all.unread().iter().map(|one| one.place.line)));
+    assert_eq!(unread_lines("[dependencies]\nrdkafka = {{ version }}"), [Some(2)]);
+    assert_eq!(unread_lines("[dependencies]\nserde = {{ version }}"), []);
 }
 
 #[test]

@@ -104,6 +104,7 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
     found.has_producers_in_code = uses.iter().any(|one| one.role.writes() || one.role == constructors::Role::Sign);
     frameworks::drop_repeated(of_files, found);
     report_failures(&code, found);
+    found.unread.extend(dependencies.unread());
     // The report quotes these lines, and reads the comments above them.
     let places = found.understood_lines().into_iter().chain(found.configs().map(|config| config.place.clone()));
     for file in places.map(|place| place.file).collect::<HashSet<_>>() {

@@ -28,7 +28,7 @@ use self::variables::Variables;
 use crate::common::brokers::cluster;
 use crate::common::brokers::node::Copies;
 use crate::found::Found;
-use crate::place::{Place, Unread, printable};
+use crate::place::{LineStarts, Place, Unread, printable};
 use crate::repository::Repository;
 use crate::settings::Entry;
 use crate::source::{Document, Format, Node, without_sample_ending};
@@ -44,14 +44,13 @@ struct Source {
     parent: Document,
     place: Place,
     text: Arc<str>,
-    /// The position of each line in `text`.
-    starts: Vec<usize>,
+    starts: LineStarts,
 }
 
 impl Source {
     fn of(document: &Document) -> Rc<Source> {
         let (place, text) = (document.place.clone(), document.text.clone());
-        let starts = [0].into_iter().chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect();
+        let starts = LineStarts::of(&text);
         Rc::new(Source { parent: document.variables("", None, &place, Vec::new()), place, text, starts })
     }
 
@@ -61,7 +60,7 @@ impl Source {
 
     /// The position in `text` at which a line starts. `None` if the line is in another file.
     fn start(&self, place: &Place) -> Option<usize> {
-        self.starts.get(place.line?.checked_sub(1)?).copied().filter(|_| place.file == self.place.file)
+        self.starts.offset_of(place.line?).filter(|_| place.file == self.place.file)
     }
 }
 

@@ -7,7 +7,7 @@ use regex_automata::meta::Regex;
 use super::keys::{joined, listed, split_last};
 use super::text::{self, COMMAND, PROSE};
 use crate::common::data::{is_description, is_report_or_form, may_be_translation};
-use crate::place::Place;
+use crate::place::{LineStarts, Place};
 use crate::repository::Repository;
 use crate::settings::Entry;
 use crate::source::{Document, Format, Node, Value, without_sample_ending};
@@ -49,13 +49,13 @@ impl<'a> Outliner<'a> {
         if !document.text.is_empty() && !self.words.is_match(&*document.text) || is_prose(document) {
             return Vec::new();
         }
-        let starts = [0].into_iter().chain(document.text.match_indices('\n').map(|(at, _)| at + 1)).collect();
+        let starts = LineStarts::of(&document.text);
         let references =
             document.text.split("!Ref ").skip(1).filter_map(|rest| rest.split([' ', ',', '}', '\n']).next());
         let mut walk = Walk { outliner: self, document, starts, references: references.collect(), entries: Vec::new() };
         if is_text(document) {
             for pair in text::scan(&document.text, "") {
-                let place = document.place_of(walk.starts.partition_point(|start| *start <= pair.end));
+                let place = document.place_of(walk.starts.line_at(pair.end));
                 walk.entries.push(Entry::at(&place, pair.key, pair.value).renamed(&pair.path));
             }
             return vec![walk.finish()];
@@ -96,8 +96,7 @@ fn is_prose(document: &Document) -> bool {
 struct Walk<'a> {
     outliner: &'a Outliner<'a>,
     document: &'a Document,
-    /// Where each line of the document's text starts.
-    starts: Vec<usize>,
+    starts: LineStarts,
     /// The names that follow CloudFormation's `!Ref`. The parser drops that tag.
     references: HashSet<&'a str>,
     entries: Vec<Entry>,
@@ -159,7 +158,7 @@ impl Walk<'_> {
     fn inside(&mut self, node: &Node, value: &str, path: &str) {
         // The parser has folded the value's lines, so its words are followed through the file.
         let first = node.place.line.zip(self.document.place.line.or(Some(1))).filter(|_| self.holds(&node.place));
-        let mut cursor = first.and_then(|(line, start)| self.starts.get(line.checked_sub(start)?)).copied();
+        let mut cursor = first.and_then(|(line, start)| self.starts.offset_of(line.checked_sub(start)? + 1));
         let (mut place, mut done, file) = (node.place.clone(), 0, self.document.text.as_bytes());
         for pair in text::scan(value, path) {
             for word in value[done..pair.end].split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()) {
@@ -169,7 +168,7 @@ impl Walk<'_> {
             }
             done = pair.end;
             if let Some(cursor) = cursor {
-                place = self.document.place_of(self.starts.partition_point(|start| *start <= cursor));
+                place = self.document.place_of(self.starts.line_at(cursor));
             }
             self.entries.push(Entry::at(&place, pair.key, pair.value).renamed(&pair.path));
         }

@@ -31,7 +31,7 @@ pub(super) fn of_text(source: &Source, place: &Place, text: &str) -> Vec<Entry> 
             match ahead.into_iter().position(|text| text == token.as_bytes()) {
                 Some(distance) => {
                     cursor = Some(at + distance + token.len());
-                    place = place.with_line(source.starts.partition_point(|start| *start <= at + distance));
+                    place = place.with_line(source.starts.line_at(at + distance));
                 }
                 None => misses += 1,
             }

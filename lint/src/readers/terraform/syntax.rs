@@ -6,7 +6,7 @@ use std::sync::Arc;
 use hcl_edit::Span;
 use hcl_edit::parser::Error;
 
-use crate::place::{Place, Unread};
+use crate::place::{LineStarts, Place, Unread};
 use crate::source::Document;
 
 const MAX_NESTING: usize = 32;
@@ -19,12 +19,12 @@ const MAX_KEYS: usize = 10_000;
 /// A file, and where its lines start.
 pub(super) struct Source {
     pub(super) document: Arc<Document>,
-    starts: Vec<usize>,
+    starts: LineStarts,
 }
 
 impl Source {
     pub(super) fn new(document: Arc<Document>) -> Source {
-        let starts = [0].into_iter().chain(document.text.match_indices('\n').map(|(at, _)| at + 1)).collect();
+        let starts = LineStarts::of(&document.text);
         Source { document, starts }
     }
 
@@ -33,7 +33,7 @@ impl Source {
     }
 
     fn place_at(&self, offset: usize) -> Place {
-        self.document.place_of(self.starts.partition_point(|start| *start <= offset))
+        self.document.place_of(self.starts.line_at(offset))
     }
 
     pub(super) fn text(&self, item: &impl Span) -> &str {
