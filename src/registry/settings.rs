@@ -170,7 +170,6 @@ impl Setup {
     }
 }
 
-/// Whether a client's setting is for TLS or SASL.
 fn refuse_unsupported(key: &str, value: &str) -> anyhow::Result<()> {
     if let Some((_, harmless, lack)) = UNSUPPORTED.iter().find(|(names, ..)| names.contains(&key)) {
         let asks_for_nothing = value.is_empty() || harmless.iter().any(|word| word.eq_ignore_ascii_case(value));
