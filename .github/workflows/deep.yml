@@ -18,7 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The check of the released interface and the page of results name old commits.
+          # The page of results names old commits.
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/toolchains

@@ -153,18 +153,13 @@ impl Connection {
         lock(&self.waiting).closed.is_some() || self.renew.is_some_and(|renew| time::now() >= renew)
     }
 
+    /// The highest of these versions of an API that the client's own calls and the broker both have.
+    pub(super) fn negotiate(&self, api: ApiKey, versions: RangeInclusive<i16>) -> Result<i16, ClientError> {
+        negotiated(api, versions, &self.versions)
+    }
+
     /// Queues a request and returns immediately. Requests arrive in the order of these calls.
-    pub(super) fn send(&self, body: RequestKind) -> Result<Reply, ClientError> {
-        self.send_in(ANY_VERSION, body)
-    }
-
-    /// Like [`Connection::send`], in one of these versions.
-    pub(super) fn send_in(&self, versions: RangeInclusive<i16>, body: RequestKind) -> Result<Reply, ClientError> {
-        self.send_as(negotiated(body.api_key(), versions, &self.versions)?, body)
-    }
-
-    /// Like [`Connection::send`], in exactly this version.
-    pub(super) fn send_as(&self, version: i16, body: RequestKind) -> Result<Reply, ClientError> {
+    pub(super) fn send(&self, version: i16, body: RequestKind) -> Result<Reply, ClientError> {
         let (sender, receiver) = oneshot::channel();
         let (api, allowed) = (body.api_key(), allowed_wait(&body));
         // Hold the lock, so that frames are queued in the order of their correlation ids.
@@ -180,12 +175,7 @@ impl Connection {
     }
 
     /// Queues a request that has no response: a produce with acks=0.
-    pub(super) fn send_without_response(&self, body: RequestKind) -> Result<(), ClientError> {
-        self.send_without_response_as(negotiated(body.api_key(), ANY_VERSION, &self.versions)?, body)
-    }
-
-    /// Like [`Connection::send_without_response`], in exactly this version.
-    pub(super) fn send_without_response_as(&self, version: i16, body: RequestKind) -> Result<(), ClientError> {
+    pub(super) fn send_without_response(&self, version: i16, body: RequestKind) -> Result<(), ClientError> {
         let mut waiting = lock(&self.waiting);
         let frame = self.frame(&mut waiting, version, body)?;
         self.queue(&mut waiting, frame)
@@ -193,7 +183,8 @@ impl Connection {
 
     /// Sends a request and waits for its response.
     pub(super) async fn call(&self, body: RequestKind, timeout: Duration) -> Result<ResponseKind, ClientError> {
-        let mut reply = self.send(body)?;
+        let version = self.negotiate(body.api_key(), ANY_VERSION)?;
+        let mut reply = self.send(version, body)?;
         reply.within(timeout).await
     }
 

@@ -47,7 +47,7 @@ impl Client {
         Box::pin(async move {
             let connection = self.connection(address).await?;
             let version = highest_common(request.api_key(), versions.into_inner(), connection.versions())?;
-            connection.send_as(version, request)?.within(self.config().request_timeout + wait).await
+            connection.send(version, request)?.within(self.config().request_timeout + wait).await
         })
     }
 
@@ -60,7 +60,7 @@ impl Client {
     ) -> Result<(), ClientError> {
         let connection = self.connection(address).await?;
         let version = highest_common(request.api_key(), versions.into_inner(), connection.versions())?;
-        connection.send_without_response_as(version, request)
+        connection.send_without_response(version, request)
     }
 
     /// The version of an API that this client would use with a broker that supports the `offered` versions.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use bellwether_env::task::Boxed;
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestTopic;
-use bellwether_wire::messages::{ListGroupsRequest, OffsetFetchRequest};
+use bellwether_wire::messages::{ApiKey, ListGroupsRequest, OffsetFetchRequest};
 use bellwether_wire::{ResponseError, ResponseKind};
 
 use super::request::{self, GROUP, TRANSACTION, group_id, topic_name};
@@ -113,7 +113,9 @@ impl Client {
 
     async fn group_type_once(&self, group: &str) -> Result<Option<String>, ClientError> {
         let (_, address) = self.find_coordinator(group).await?;
-        let mut reply = self.connection(&address).await?.send_in(5..=5, ListGroupsRequest::default().into())?;
+        let connection = self.connection(&address).await?;
+        let version = connection.negotiate(ApiKey::ListGroups, 5..=5)?;
+        let mut reply = connection.send(version, ListGroupsRequest::default().into())?;
         let ResponseKind::ListGroups(response) = reply.within(self.config().request_timeout).await? else {
             return Err(ClientError::Incomplete("ListGroups".into()));
         };

@@ -21,7 +21,7 @@ use bellwether_wire::{RequestKind, ResponseError, ResponseKind};
 use serde::{Deserialize, Serialize};
 
 use super::request::text;
-use super::{Client, ClientError, topic_name};
+use super::{ANY_VERSION, Client, ClientError, topic_name};
 pub use assignors::Assignor;
 
 /// The group protocol.
@@ -234,10 +234,11 @@ impl Member {
                         consumer::add_empty_pattern(heartbeat, connection.versions());
                     }
                     let without_instances = classic::version_without_instances(&mut request, connection.versions());
-                    let reply = match without_instances.filter(|_| self.config.instance.is_none()) {
-                        Some(version) => connection.send_as(version, request),
-                        None => connection.send(request),
+                    let version = match without_instances.filter(|_| self.config.instance.is_none()) {
+                        Some(version) => Ok(version),
+                        None => connection.negotiate(request.api_key(), ANY_VERSION),
                     };
+                    let reply = version.and_then(|version| connection.send(version, request));
                     async { reply?.within(timeout).await }.await
                 }
                 Err(error) => Err(error),

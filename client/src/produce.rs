@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use bellwether_trace::NodeId;
-use bellwether_wire::messages::ProduceRequest;
 use bellwether_wire::messages::produce_request::{PartitionProduceData, TopicProduceData};
+use bellwether_wire::messages::{ApiKey, ProduceRequest};
 use bellwether_wire::{ResponseError, ResponseKind, Uuid};
 use bytes::Bytes;
 
 use super::connection::Connection;
-use super::{Client, ClientError, topic_name};
+use super::{ANY_VERSION, Client, ClientError, topic_name};
 
 /// When a produce is acknowledged.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -145,7 +145,8 @@ impl Client {
         let timeout = self.config().request_timeout;
         let request = request(topic, partition, acks, timeout, batch);
         if acks == Acks::Zero {
-            return connection.send_without_response(request.into()).map(|()| None);
+            let version = connection.negotiate(ApiKey::Produce, ANY_VERSION)?;
+            return connection.send_without_response(version, request.into()).map(|()| None);
         }
         outcome(connection.call(request.into(), timeout).await?, topic.0, partition)
     }

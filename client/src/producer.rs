@@ -14,6 +14,7 @@ use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time::{self, Instant};
 use bellwether_wire::batch::{self, Record};
 use bellwether_wire::compression::Codec;
+use bellwether_wire::messages::ApiKey;
 use bellwether_wire::{ResponseError, ResponseKind, Uuid};
 use bytes::Bytes;
 use tokio::sync::{mpsc, oneshot};
@@ -21,7 +22,7 @@ use tokio::sync::{mpsc, oneshot};
 use super::connection::{Connection, Reply};
 use super::produce::{self, Acks, Remarks};
 use super::request::metadata_of;
-use super::{Client, ClientError, Leader};
+use super::{ANY_VERSION, Client, ClientError, Leader};
 
 /// The timestamp of a record that gets the time of its first attempt.
 const UNSTAMPED: i64 = -1;
@@ -360,8 +361,12 @@ impl PartitionSender {
         let request = produce::request(topic, self.partition, config.acks, config.request_timeout, bytes);
         self.connection = Some(connection.clone());
         batch.attempts += 1;
+        let version = match connection.negotiate(ApiKey::Produce, ANY_VERSION) {
+            Ok(version) => version,
+            Err(error) => return Err((batch, error)),
+        };
         if self.config.acks == Acks::Zero {
-            return match connection.send_without_response(request.into()) {
+            return match connection.send_without_response(version, request.into()) {
                 Ok(()) => {
                     let attempts = batch.attempts;
                     batch.finish(Ok(Delivered { base_offset: None, attempts, topic_id }));
@@ -372,7 +377,7 @@ impl PartitionSender {
         }
         let mut replies = VecDeque::new();
         for _ in 0..if batch.repeat { 2 } else { 1 } {
-            match connection.send(request.clone().into()) {
+            match connection.send(version, request.clone().into()) {
                 Ok(reply) => replies.push_back(reply),
                 Err(error) => return Err((batch, error)),
             }

@@ -32,23 +32,9 @@ pub struct CleanOffset {
     pub offset: i64,
 }
 
-impl CleanOffset {
-    /// An offset of a partition.
-    pub fn new(tp: TopicPartition, offset: i64) -> CleanOffset {
-        CleanOffset { tp, offset }
-    }
-}
-
 /// The deletion of a log that its broker has kept through a removal from the partition's replicas.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct DiscardLog {
     /// The partition.
     pub tp: TopicPartition,
-}
-
-impl DiscardLog {
-    /// The deletion of a log of this partition.
-    pub fn new(tp: TopicPartition) -> DiscardLog {
-        DiscardLog { tp }
-    }
 }

@@ -12,10 +12,3 @@ pub struct HeldResponse {
     /// Distinguishes the response from the others that this coordinator holds.
     pub response: u64,
 }
-
-impl HeldResponse {
-    /// The response with this number.
-    pub fn new(tp: TopicPartition, response: u64) -> HeldResponse {
-        HeldResponse { tp, response }
-    }
-}

@@ -208,13 +208,6 @@ pub struct Subscribed {
     pub owned: Vec<TopicPartition>,
 }
 
-impl Subscribed {
-    /// A subscription with these topics and partitions.
-    pub fn new(topics: Vec<TopicId>, owned: Vec<TopicPartition>) -> Self {
-        Subscribed { topics, owned }
-    }
-}
-
 /// A request has another subscription than the one that the coordinator has for its member. Unless it is refused, the
 /// request's [`GroupJoin`] or [`GroupHeartbeat`] follows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
@@ -291,13 +284,6 @@ pub struct GroupJoined {
     pub end: i64,
 }
 
-impl GroupJoined {
-    /// The event with these fields.
-    pub fn new(tp: TopicPartition, group: String, generation: i32, end: i64) -> Self {
-        GroupJoined { tp, group, generation, end }
-    }
-}
-
 /// The leader's SyncGroup with the assignment, or a rejected SyncGroup.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupSync {
@@ -328,13 +314,6 @@ pub struct GroupAssignment {
     pub members: Vec<Target>,
 }
 
-impl GroupAssignment {
-    /// The assignment of this generation.
-    pub fn new(group: String, generation: i32, members: Vec<Target>) -> Self {
-        GroupAssignment { group, generation, members }
-    }
-}
-
 /// The assignment in the leader's accepted SyncGroup. It follows the [`GroupSync`], and precedes the append.
 ///
 /// There is no such event if the members are not consumers, or if the assignment cannot be decoded.
@@ -344,13 +323,6 @@ pub struct GroupAssign {
     pub tp: TopicPartition,
     /// The assignment.
     pub assignment: GroupAssignment,
-}
-
-impl GroupAssign {
-    /// The event for this assignment.
-    pub fn new(tp: TopicPartition, assignment: GroupAssignment) -> Self {
-        GroupAssign { tp, assignment }
-    }
 }
 
 /// The assignments of classic groups that a coordinator has found in its log. It follows every [`GroupLoad`].
@@ -364,13 +336,6 @@ pub struct GroupOwners {
     /// By group name, the assignments that give out any partition.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub assignments: Vec<GroupAssignment>,
-}
-
-impl GroupOwners {
-    /// The event for these assignments.
-    pub fn new(tp: TopicPartition, assignments: Vec<GroupAssignment>) -> Self {
-        GroupOwners { tp, assignments }
-    }
 }
 
 /// The leader's assignment is committed, and sent to the members.
@@ -451,13 +416,6 @@ pub struct StableFetch {
     /// The partitions that get UNSTABLE_OFFSET_COMMIT, ascending.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unstable: Vec<TopicPartition>,
-}
-
-impl StableFetch {
-    /// The event with these fields.
-    pub fn new(tp: TopicPartition, group: String, offsets: Vec<GroupOffset>, unstable: Vec<TopicPartition>) -> Self {
-        StableFetch { tp, group, offsets, unstable }
-    }
 }
 
 /// The records stored for a request are committed, and the coordinator sends the response.

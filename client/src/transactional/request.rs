@@ -131,8 +131,8 @@ impl Route {
                     self.client.connection(&address).await?
                 }
             };
-            let response =
-                connection.send_in(request.versions(), body)?.within(self.client.config().request_timeout).await?;
+            let version = connection.negotiate(body.api_key(), request.versions())?;
+            let response = connection.send(version, body)?.within(self.client.config().request_timeout).await?;
             let what = || format!("{:?}", request.body.api_key());
             let codes = error_codes(&response);
             match codes.iter().copied().find_map(ResponseError::try_from_code) {

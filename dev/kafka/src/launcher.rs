@@ -71,7 +71,7 @@ impl Launcher {
             let file = self.properties_file(node);
             fs::write(&file, text)?;
             if let Software::Kafka(kafka) = &self.software {
-                formatting.push((kafka.format_with_users(&self.jvm_flags(), &file, &self.scram_users)?, file));
+                formatting.push((kafka.format(&self.jvm_flags(), &file, &self.scram_users)?, file));
             }
         }
         for (mut process, file) in formatting {

@@ -63,12 +63,8 @@ impl Kafka {
     }
 
     /// Starts to format the storage that a `server.properties` file names. Wait for the returned process to exit.
-    pub fn format(&self, flags: &[&str], properties: &Path) -> anyhow::Result<Child> {
-        self.format_with_users(flags, properties, &[])
-    }
-
-    /// Like [`Kafka::format`], with SCRAM users such as `SCRAM-SHA-256=[name=app,password=secret]`.
-    pub fn format_with_users(&self, flags: &[&str], properties: &Path, users: &[String]) -> anyhow::Result<Child> {
+    /// `users` are SCRAM users such as `SCRAM-SHA-256=[name=app,password=secret]`.
+    pub fn format(&self, flags: &[&str], properties: &Path, users: &[String]) -> anyhow::Result<Child> {
         let mut command = self.java(flags);
         command.args(["kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c"]).arg(properties);
         command.args(users.iter().flat_map(|user| ["--add-scram", user.as_str()]));

@@ -36,12 +36,8 @@ pub struct Cluster {
 
 impl Cluster {
     /// Starts a cluster, and returns when each broker knows all others.
-    pub fn start(software: &Software, topology: Topology) -> anyhow::Result<Cluster> {
-        Cluster::start_with(software, topology, "")
-    }
-
-    /// Like [`Cluster::start`], with more lines at the end of each node's configuration file.
-    pub(crate) fn start_with(software: &Software, topology: Topology, properties: &str) -> anyhow::Result<Cluster> {
+    /// `properties` are more lines for the end of each node's configuration file.
+    pub(crate) fn start(software: &Software, topology: Topology, properties: &str) -> anyhow::Result<Cluster> {
         let nodes = topology.nodes();
         let (mut cluster, controller) = Cluster::new(software, topology)?;
         let (controller, second) = (format!("127.0.0.1:{controller}"), cluster.address(SECOND));

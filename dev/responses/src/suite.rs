@@ -64,7 +64,7 @@ pub fn play_fresh(software: &Software, script: &Script) -> anyhow::Result<Vec<Re
     }
     let topology =
         Topology::of(&script.name).with_context(|| format!("{} is not in a known directory", script.name))?;
-    play(script, &mut Cluster::start_with(software, topology, &properties)?)
+    play(script, &mut Cluster::start(software, topology, &properties)?)
 }
 
 fn path(of: &str, script: &str) -> PathBuf {

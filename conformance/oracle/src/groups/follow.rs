@@ -187,7 +187,8 @@ impl Coordinator {
         let change = match event {
             // The assignment is the next event, if the trace shows it.
             Event::GroupSync(e) => {
-                self.syncs = Some(GroupAssignment::new(name.clone(), e.generation, Vec::new()));
+                self.syncs =
+                    Some(GroupAssignment { group: name.clone(), generation: e.generation, members: Vec::new() });
                 group.stored(Vec::new())
             }
             _ => group.stored(group.assignment()),

@@ -22,7 +22,10 @@ impl HandedOut {
                 let Some(group) = groups.get(&e.group).filter(|g| !g.consumer && g.epoch == e.generation) else {
                     return;
                 };
-                self.0.insert(e.group.clone(), GroupAssignment::new(e.group.clone(), e.generation, group.assignment()));
+                self.0.insert(
+                    e.group.clone(),
+                    GroupAssignment { group: e.group.clone(), generation: e.generation, members: group.assignment() },
+                );
             }
             Event::GroupGeneration(_) | Event::GroupUpgrade(_) | Event::GroupDelete(_) => {
                 event.group().map(|name| self.0.remove(name));

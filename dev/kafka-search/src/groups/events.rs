@@ -95,8 +95,13 @@ pub fn loaded(view: &View, leader_epoch: i32, log_end: i64) -> [Event; 2] {
     let (consumer, epoch, offsets) = (view.is(Consumer), view.epoch, view.offsets.clone());
     let group = trace::LoadedGroup { group: GROUP.into(), consumer, epoch, members: members.collect(), offsets };
     let groups = Vec::from_iter((consumer || view.is(Classic)).then_some(group));
-    let assignment = view.is(Classic).then(|| trace::GroupAssignment::new(GROUP.into(), epoch, targets(view)));
-    let owners = trace::GroupOwners::new(TP, Vec::from_iter(assignment.filter(|a| !a.members.is_empty())));
+    let assignment = view.is(Classic).then(|| trace::GroupAssignment {
+        group: GROUP.into(),
+        generation: epoch,
+        members: targets(view),
+    });
+    let owners =
+        trace::GroupOwners { tp: TP, assignments: Vec::from_iter(assignment.filter(|a| !a.members.is_empty())) };
     [Event::GroupLoad(trace::GroupLoad { tp: TP, leader_epoch, log_end, groups }), Event::GroupOwners(owners)]
 }
 
@@ -211,8 +216,9 @@ impl Change<'_> {
                     }
                     members.retain(|target| !target.partitions.is_empty());
                     members.sort_by(|a, b| a.member.cmp(&b.member));
-                    let assignment = trace::GroupAssignment::new(GROUP.into(), value.generation, members);
-                    let assign = trace::GroupAssign::new(TP, assignment);
+                    let assignment =
+                        trace::GroupAssignment { group: GROUP.into(), generation: value.generation, members };
+                    let assign = trace::GroupAssign { tp: TP, assignment };
                     events.extend([sync(from, ErrorCode::None), Event::GroupAssign(assign)]);
                 } else if from.epoch != after.epoch {
                     events.push(sync(from, ErrorCode::None));

@@ -48,7 +48,7 @@ impl Topics {
 
     /// The existing topics and partitions in a classic member's subscription, ascending.
     pub fn subscribed(&self, Subscription { topics, owned, .. }: &Subscription) -> Subscribed {
-        Subscribed::new(topics.iter().filter_map(|name| self.id(name)).collect(), self.existing(owned))
+        Subscribed { topics: topics.iter().filter_map(|name| self.id(name)).collect(), owned: self.existing(owned) }
     }
 
     fn existing(&self, named: &Partitions) -> Vec<TopicPartition> {

@@ -165,7 +165,12 @@ impl Tracer {
             self.latest_generation = appending.epoch;
             self.has_reused_generation |= is_reused;
             if is_reused && begins_generation(before, appending) {
-                let joined = trace::GroupJoined::new(TP, GROUP.into(), appending.epoch, self.replicas.end());
+                let joined = trace::GroupJoined {
+                    tp: TP,
+                    group: GROUP.into(),
+                    generation: appending.epoch,
+                    end: self.replicas.end(),
+                };
                 self.add([Event::GroupJoined(joined)]);
             }
         }

@@ -99,7 +99,15 @@ impl GroupCoordinator {
         fx: &mut Vec<GroupEffect>,
     ) {
         self.start_timers(&generation, at.now);
-        self.trace(Event::GroupJoined(GroupJoined::new(self.tp, generation.group, generation.number, end)), fx);
+        self.trace(
+            Event::GroupJoined(GroupJoined {
+                tp: self.tp,
+                group: generation.group,
+                generation: generation.number,
+                end,
+            }),
+            fx,
+        );
         generation.joins.into_iter().for_each(|join| join.waiter.joined(join.response, fx));
     }
 

@@ -49,7 +49,7 @@ impl Subscriptions {
         let traced = |of: &Subscription| {
             let mut owned = partitions(&by_id(at, &of.owned));
             owned.retain(|p| p.partition >= 0);
-            Subscribed::new(topic_ids(at, &of.topics), owned)
+            Subscribed { topics: topic_ids(at, &of.topics), owned }
         };
         let mut event = GroupSubscribe::of(tp, id, member_id, traced(&self.before), traced(&self.after))?;
         event.generation = Some(self.after.generation_id).filter(|known| *known > 0 && !group.is_downgraded);

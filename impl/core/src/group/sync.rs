@@ -88,7 +88,7 @@ impl GroupCoordinator {
         }
         let record = group.record(&id, |m| assignment.get(&m.id).cloned().unwrap_or_default());
         if let Some(traced) = group.traced_assignment(at, &id, assignment.iter()) {
-            fx.push(GroupEffect::Trace(Event::GroupAssign(GroupAssign::new(self.tp, traced))));
+            fx.push(GroupEffect::Trace(Event::GroupAssign(GroupAssign { tp: self.tp, assignment: traced })));
         }
         let then = Continuation::Sync { group: id, generation: group.generation, start, assignment };
         self.write(at, vec![record], false, then, fx);

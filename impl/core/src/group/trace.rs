@@ -79,7 +79,7 @@ impl ClassicGroup {
                 members.push(Target { member: member.clone(), partitions });
             }
         }
-        Some(GroupAssignment::new(id.to_owned(), self.generation, members))
+        Some(GroupAssignment { group: id.to_owned(), generation: self.generation, members })
     }
 }
 
@@ -114,7 +114,10 @@ impl GroupCoordinator {
             }
             Group::Consumer(_) => None,
         });
-        Event::GroupOwners(GroupOwners::new(self.tp, assignments.filter(|a| !a.members.is_empty()).collect()))
+        Event::GroupOwners(GroupOwners {
+            tp: self.tp,
+            assignments: assignments.filter(|a| !a.members.is_empty()).collect(),
+        })
     }
 
     /// The event of a coordinator that has read its log, with its whole state.

@@ -137,7 +137,12 @@ impl GroupCoordinator {
         }
         let then = self.fetch(at, caller, token, group, &self.offsets, true);
         if let Continuation::Fetched { response: GroupResponse::Fetch(response), group, shown, .. } = &then {
-            let event = StableFetch::new(self.tp, group.clone(), shown.clone(), unstable(at, response));
+            let event = StableFetch {
+                tp: self.tp,
+                group: group.clone(),
+                offsets: shown.clone(),
+                unstable: unstable(at, response),
+            };
             self.trace(Event::StableFetch(event), fx);
         }
         self.write(at, Vec::new(), false, then, fx);

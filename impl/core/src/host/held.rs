@@ -70,7 +70,7 @@ impl<R> HeldResponses<R> {
         self.next += 1;
         self.queue.push_back(Held { number, is_traced: event.is_some(), token, response });
         if let Some(event) = event {
-            fx.push(HostEffect::Trace(Event::CoordinatorHold(HeldResponse::new(self.tp, number))));
+            fx.push(HostEffect::Trace(Event::CoordinatorHold(HeldResponse { tp: self.tp, response: number })));
             fx.push(HostEffect::Trace(event));
         }
     }
@@ -90,7 +90,7 @@ impl<R> HeldResponses<R> {
         let confirmed = self.queue.partition_point(|held| held.number < round.end);
         for Held { number, is_traced, token, response } in self.queue.drain(..confirmed) {
             if is_traced {
-                fx.push(HostEffect::Trace(Event::CoordinatorRelease(HeldResponse::new(self.tp, number))));
+                fx.push(HostEffect::Trace(Event::CoordinatorRelease(HeldResponse { tp: self.tp, response: number })));
             }
             fx.push(HostEffect::Reply { token, response });
         }

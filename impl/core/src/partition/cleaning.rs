@@ -125,7 +125,7 @@ impl Partition {
         self.cleaning.reach = self.cleaning.reach.max(end.unwrap_or(below));
         if let Some(end) = end {
             self.cleaning.cleaned = self.cleaning.cleaned.max(Some(end));
-            fx.trace(Event::Cleaned(CleanOffset::new(self.tp, end)));
+            fx.trace(Event::Cleaned(CleanOffset { tp: self.tp, offset: end }));
         }
         self.settle_cleaning(fx);
     }
@@ -170,7 +170,7 @@ impl Partition {
         cleaning.knows_reach = told.is_some();
         let Some(told) = told else { return };
         if std::mem::replace(&mut cleaning.bound, told.bound.max(0)) < told.bound {
-            fx.trace(Event::CleanBound(CleanOffset::new(self.tp, told.bound)));
+            fx.trace(Event::CleanBound(CleanOffset { tp: self.tp, offset: told.bound }));
         }
         self.settle_cleaning(fx);
     }
@@ -185,13 +185,13 @@ impl Partition {
         let is_complete = self.rules.holds(Rule::CompactionCompleteReport, self.cleaning.reach_is_within(cleaned));
         if cleaned > self.cleaning.report && is_complete {
             self.cleaning.report = cleaned;
-            fx.trace(Event::CleanReport(CleanOffset::new(self.tp, cleaned)));
+            fx.trace(Event::CleanReport(CleanOffset { tp: self.tp, offset: cleaned }));
         }
         let Some(leading) = &self.leading else { return };
         let bound = leading.remotes.iter().map(|remote| remote.cleaned).fold(self.cleaning.report, i64::min);
         if bound > self.cleaning.bound {
             self.cleaning.bound = bound;
-            fx.trace(Event::CleanBound(CleanOffset::new(self.tp, bound)));
+            fx.trace(Event::CleanBound(CleanOffset { tp: self.tp, offset: bound }));
         }
     }
 

@@ -20,7 +20,7 @@ impl Partition {
     pub fn on_missed_removal(&mut self, fx: &mut Effects) {
         if self.rules.on(Rule::CompactionDiscardOldLog) {
             self.delete(ResponseError::NotLeaderOrFollower, fx);
-            fx.trace(Event::DiscardLog(DiscardLog::new(self.tp)));
+            fx.trace(Event::DiscardLog(DiscardLog { tp: self.tp }));
         }
     }
 

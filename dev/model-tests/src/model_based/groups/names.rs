@@ -49,7 +49,7 @@ pub(super) fn partitions(set: Set) -> Vec<TopicPartition> {
 /// A subscription to all topics but those of `unsubscribed`.
 pub(super) fn subscribed(unsubscribed: Set, owned: Set, config: &Config) -> Subscribed {
     let topics = Set::all(config.partitions as usize).minus(unsubscribed).iter().map(|p| partition(p).topic);
-    Subscribed::new(topics.collect(), partitions(owned))
+    Subscribed { topics: topics.collect(), owned: partitions(owned) }
 }
 
 /// A member's part of an assignment, which has the owner of each partition plus 1.

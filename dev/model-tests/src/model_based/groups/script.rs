@@ -301,7 +301,7 @@ impl Writer {
         }
         if let Some(target) = target {
             let assignment = self.assignment(before.epoch, |m| share(owners(target), m));
-            self.emit(Event::GroupAssign(GroupAssign::new(OFFSETS, assignment)));
+            self.emit(Event::GroupAssign(GroupAssign { tp: OFFSETS, assignment }));
             let end = self.append(1);
             stabilised(step, before.epoch, end).into_iter().for_each(|event| self.emit(event));
         } else if error == ErrorCode::None && before.phase == Phase::Stable && step.before.pending[0].loaded {
@@ -312,7 +312,11 @@ impl Writer {
 
     fn assignment(&self, generation: u8, share: impl Fn(MemberId) -> Set) -> GroupAssignment {
         let all = self.config.ids().map(|m| trace::Target { member: id(m), partitions: partitions(share(m)) });
-        GroupAssignment::new(GROUP.into(), generation.into(), all.filter(|t| !t.partitions.is_empty()).collect())
+        GroupAssignment {
+            group: GROUP.into(),
+            generation: generation.into(),
+            members: all.filter(|t| !t.partitions.is_empty()).collect(),
+        }
     }
 
     fn commit_offset(&mut self, member: MemberId, epoch: i32, (p, offset): (u8, i64), error: ErrorCode) {
@@ -442,7 +446,10 @@ impl Writer {
         let is_stored = guards::may_tell_generation(self.config.rules, false).is_err();
         let end = if is_stored { self.append(1) } else { self.end() };
         let at_once = !is_stored || guards::may_reply(self.config.rules, end, self.high_watermark).is_ok();
-        self.emit_or_wait(at_once, Event::GroupJoined(GroupJoined::new(OFFSETS, GROUP.into(), generation, end)));
+        self.emit_or_wait(
+            at_once,
+            Event::GroupJoined(GroupJoined { tp: OFFSETS, group: GROUP.into(), generation, end }),
+        );
     }
 
     fn fail_over(&mut self, before: &State, keep: u8) {
@@ -477,7 +484,7 @@ impl Writer {
         let assignment = self.assignment(state.group.epoch, |m| state.group.member(m).assigned);
         let assignments =
             Vec::from_iter((!self.config.consumer && !assignment.members.is_empty()).then_some(assignment));
-        self.emit(Event::GroupOwners(GroupOwners::new(OFFSETS, assignments)));
+        self.emit(Event::GroupOwners(GroupOwners { tp: OFFSETS, assignments }));
     }
 }
 

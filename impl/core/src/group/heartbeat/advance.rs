@@ -108,8 +108,9 @@ impl GroupCoordinator {
         let has_new_subscription = member.about.subscribed_topic_names != before.about.subscribed_topic_names
             || (pattern != old_pattern && unresolved.is_none());
         event.unsubscribed = is_new_member && !has_new_subscription;
-        let subscribed = |group: &ConsumerGroup, of: &ConsumerMember| {
-            Subscribed::new(topic_ids(at, &group.topics_of(of)), Vec::new())
+        let subscribed = |group: &ConsumerGroup, of: &ConsumerMember| Subscribed {
+            topics: topic_ids(at, &group.topics_of(of)),
+            owned: Vec::new(),
         };
         let old_topics =
             (has_new_subscription && !is_new_member && unresolved.is_none()).then(|| subscribed(group, before));
