@@ -113,10 +113,11 @@ pub(super) async fn run(metadata: Arc<Metadata>, mut signals: Signals) {
                     runtime.spawn(register(metadata.clone(), incarnation));
                 }
                 LifecycleOutput::SendHeartbeat { broker_epoch, metadata_offset, want_shut_down } => {
-                    let mut body = BrokerHeartbeatRequest::default();
-                    body.broker_id = runtime.node().into();
-                    (body.broker_epoch, body.current_metadata_offset) = (broker_epoch, metadata_offset);
-                    body.want_shut_down = want_shut_down;
+                    let body = BrokerHeartbeatRequest::default()
+                        .with_broker_id(runtime.node().into())
+                        .with_broker_epoch(broker_epoch)
+                        .with_current_metadata_offset(metadata_offset)
+                        .with_want_shut_down(want_shut_down);
                     runtime.spawn(heartbeat(metadata.clone(), body));
                 }
                 LifecycleOutput::StartServing { broker_epoch } => {
