@@ -105,7 +105,7 @@ mod tests {
     #[test]
     fn latin_1_in_a_password_is_an_error_that_does_not_quote_it() {
         let expected = "client.properties: line 2: ssl.key.password cannot be read, because the value is not valid \
-                        UTF-8: save the file as UTF-8, or write the character as \\uXXXX";
+                        UTF-8: save the file as UTF-8, or write the character as a \\u escape";
         assert_eq!(settings(b"client.id=a\nssl.key.password=gr\xfcn").unwrap_err(), expected);
     }
 

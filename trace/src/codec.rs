@@ -159,6 +159,6 @@ mod tests {
         let mut out = Vec::new();
         let header = Header { format: FORMAT + 1, run: "r".into(), nodes: vec![1], rules_off: vec![] };
         write_header(&mut out, &header);
-        assert!(matches!(parse_header(std::str::from_utf8(&out).unwrap()), Err(ParseError::Format(2))));
+        assert!(matches!(parse_header(std::str::from_utf8(&out).unwrap()), Err(ParseError::Format(3))));
     }
 }

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bellwether_model::replication::{
     Action, Alter, BrokerId, Config, EpochRuns, FetchResponse, Flight, Log, Offset, Phase, Refusal, Rules, State,
-    switch_elr, violations,
+    guards, switch_elr, violations,
 };
 use bellwether_trace::{Event, FetchEffect, NodeId, Rule, TopicPartition};
 
@@ -182,12 +182,8 @@ impl PartitionOracle {
             self.restore(before);
             return result;
         }
-        if nodes.are_kafka {
-            // A broker that starts may apply entries from before its registration.
-            self.state.trim(self.config.rules.without(Rule::RegistrationCatchUp));
-        } else {
-            self.state.trim(self.config.rules);
-        }
+        let rules = self.config.rules;
+        self.state.trim(if nodes.are_kafka { guards::with_early_metadata(rules) } else { rules });
         self.switch_elr(self.cluster_elr);
         for (highest, b) in self.highest.iter_mut().zip(&self.state.brokers) {
             *highest = b.high_watermark.max(*highest);

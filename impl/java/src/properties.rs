@@ -178,8 +178,7 @@ mod tests {
     fn latin_1_spoils_only_the_value_that_has_it() {
         let entries = read(b"# f\xfcr alle\na=\\u00fc\npassword=gr\xfcn\n").unwrap();
         assert_eq!((entries[0].value.as_str(), entries[0].check_text()), ("ü", Ok(())));
-        let why =
-            "line 3: password: the value is not valid UTF-8: save the file as UTF-8, or write the character as \\uXXXX";
+        let why = "line 3: password: the value is not valid UTF-8: save the file as UTF-8, or write the character as a \\u escape";
         assert_eq!(entries[1].check_text().unwrap_err(), why);
     }
 

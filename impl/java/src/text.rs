@@ -32,7 +32,7 @@ pub fn check_file(text: &str) -> Result<(), Malformed> {
 /// Fails if the value of a setting had invalid bytes.
 pub fn check_value(value: &str) -> Result<(), &'static str> {
     if has_invalid_bytes(value) {
-        return Err("the value is not valid UTF-8: save the file as UTF-8, or write the character as \\uXXXX");
+        return Err("the value is not valid UTF-8: save the file as UTF-8, or write the character as a \\u escape");
     }
     Ok(())
 }

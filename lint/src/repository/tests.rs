@@ -41,7 +41,7 @@ fn latin_1_in_a_value_that_matters_is_unread() {
     let report = lint("producer.properties", b"bootstrap.servers=kafka:9092\nacks=all\xa0");
     assert_eq!(lines(&report, Severity::Error), ["unread producer.properties:2"]);
     let expected = "acks cannot be read, because the value is not valid UTF-8: save the file as UTF-8, or write the \
-                    character as \\uXXXX.";
+                    character as a \\u escape.";
     assert_eq!(report.unread[0].why, expected);
 }
 

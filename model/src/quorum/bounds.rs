@@ -29,7 +29,7 @@ declare_bound! {
     /// A crash loses any part of the log's unflushed tail, or a vote that is not on disk yet.
     "crashes" crashes: u32 = 0, "nodes that crash, lose any unflushed records, and restart", fault("crashes");
     "wipe" wipe: bool = false, "one node may lose its disk", fault("lost disks");
-    "lost" lost: u32 = 0, "responses that are lost; lost requests are not limited", fault("lost answers");
+    "lost" lost: u32 = 0, "responses that are lost; lost requests are not limited", fault("lost responses");
     "late" late: u32 = 0, "requests or responses that arrive late", fault("late messages");
     "stops" stops: u32 = 0, "nodes that stop for good", fault("nodes that stop for good");
     "cuts" cuts: u32 = 0, "links that fail for good in one direction", fault("cut links");

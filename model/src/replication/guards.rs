@@ -8,6 +8,11 @@ use super::log::{Epoch, Offset};
 use super::producers::WINDOW;
 use crate::rules::{GuardResult, Rules, require};
 
+/// The rules of a broker that may apply metadata from before its own registration, as Apache Kafka's does at its start.
+pub fn with_early_metadata(rules: Rules) -> Rules {
+    rules.without(Rule::RegistrationCatchUp)
+}
+
 /// Whether a broker may register with this value of `clean`. `has_proof` says that the broker can name the broker epoch
 /// of its previous incarnation, which it stored during a clean shutdown.
 pub fn may_register(rules: Rules, clean: bool, has_proof: bool) -> GuardResult {

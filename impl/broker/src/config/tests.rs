@@ -38,7 +38,7 @@ fn read_bytes(bytes: &[u8]) -> Result<Config, String> {
 fn a_file_has_the_same_settings_with_crlf_with_a_byte_order_mark_and_in_utf_16() {
     let clean = "min.insync.replicas=2\nbroker.rack=Zürich\n";
     let expected = read_bytes(clean.as_bytes()).unwrap();
-    assert_eq!((expected.min_isr, expected.text("broker.rack")), (2, "Zürich"));
+    assert_eq!((expected.min_isr, expected.given["broker.rack"].as_str()), (2, "Zürich"));
     let crlf = clean.replace('\n', "\r\n");
     let marked = format!("\u{feff}{crlf}");
     let little_endian = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
@@ -56,7 +56,7 @@ fn latin_1_does_no_harm_in_a_comment_or_in_an_unused_value() {
 
 #[test]
 fn latin_1_in_a_used_value_is_an_error_that_does_not_quote_it() {
-    let why = "the value is not valid UTF-8: save the file as UTF-8, or write the character as \\uXXXX";
+    let why = "the value is not valid UTF-8: save the file as UTF-8, or write the character as a \\u escape";
     let secrets = ["ssl.key.password", "listener.name.a.ssl.key.password", "listener.name.a.plain.sasl.jaas.config"];
     for key in ["broker.rack", "log.dirs", "super.users"].into_iter().chain(secrets) {
         let error = read_bytes(&[b"node.id=3\n", key.as_bytes(), b"=gr\xfcn"].concat()).err();

@@ -74,9 +74,15 @@ fn only_a_cleaner_of_the_same_log_excuses_an_unlisted_transaction() {
 }
 
 #[test]
-fn an_earlier_release_may_have_cleaned_without_events() {
-    let found = verdict_after(&abort_until("read"), [read(2), lists_nothing(2)]);
-    assert_eq!(found, "not checked: aborted transactions that a fetch does not list");
+fn only_an_earlier_release_may_have_cleaned_without_events() {
+    let mut lines = abort_until("read");
+    add(&mut lines, 1, [read(2), lists_nothing(2)]);
+    assert_eq!(verdict(&lines), "txn.read-aborted-list");
+
+    let in_format_1 = crate::scenarios::judged_in_format_1(&lines);
+    assert_eq!(in_format_1.rejected_at, None);
+    let unchecked = Vec::from_iter(in_format_1.coverage.unchecked.iter().map(|unchecked| unchecked.what));
+    assert_eq!(unchecked, ["aborted transactions that a fetch does not list"]);
 }
 
 #[test]

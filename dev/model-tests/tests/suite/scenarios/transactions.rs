@@ -9,7 +9,7 @@ use bellwether_oracle::{OF_TRANSACTIONS, Oracle};
 use bellwether_trace::{Event, Invariant, Line, MarkerOutcome, Rule, TxnChange, TxnError, TxnName, TxnOutcome};
 use proptest::prelude::*;
 
-use super::{assert_in_corpus, rejected};
+use super::{assert_in_corpus, judged_in_format_1, rejected};
 
 #[test]
 fn every_rule_has_a_scenario_that_is_accepted_with_the_rule() {
@@ -102,14 +102,18 @@ fn broken_invariants_are_named() {
 }
 
 #[test]
-fn aborted_transactions_may_be_missing_only_from_a_compacted_log() {
+fn aborted_transactions_may_be_missing_only_from_a_compacted_log_in_format_1() {
+    let rule = Rule::TxnReadAbortedList.id();
     for compacted in [false, true] {
-        let verdict = rejected_after(|event| {
-            if let Event::TxnRead(e) = event {
+        let mut lines = Cluster::after(Rules::all(), lifecycle).lines().to_vec();
+        for line in &mut lines {
+            if let Event::TxnRead(e) = &mut line.event {
                 (e.aborted, e.compacted) = (Vec::new(), compacted);
             }
-        });
-        assert_eq!(verdict.as_deref(), (!compacted).then_some(Rule::TxnReadAbortedList.id()));
+        }
+        assert_eq!(rejected(&lines).as_deref(), Some(rule));
+        let in_format_1 = judged_in_format_1(&lines).rejected_at.map(|at| at.id.unwrap_or(at.why));
+        assert_eq!(in_format_1.as_deref(), (!compacted).then_some(rule));
     }
 }
 
