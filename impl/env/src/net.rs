@@ -138,14 +138,16 @@ impl TcpListener {
         }
     }
 
-    /// Refuses connections until [`TcpListener::resume`], and resets those that have not been accepted.
+    /// Refuses connections until [`TcpListener::resume`], and resets those that have not been accepted. On Linux the port
+    /// stays bound.
     pub fn pause(&mut self) -> io::Result<()> {
         let address = self.local_addr()?;
-        // The port can be bound only once this socket is closed.
-        self.0 = Listening::Paused { address, _bound: None };
-        if !World::is_here() {
-            self.0 = Listening::Paused { address, _bound: crate::ports::hold(address) };
-        }
+        let _bound = match &self.0 {
+            Listening::Real(listener) => crate::ports::take_over(listener)?,
+            Listening::Sim(_) => None,
+            Listening::Paused { .. } => return Ok(()),
+        };
+        self.0 = Listening::Paused { address, _bound };
         Ok(())
     }
 

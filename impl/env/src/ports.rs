@@ -11,7 +11,7 @@ use std::ops::Range;
 
 use tokio::net::TcpSocket;
 
-use crate::system::{NEEDS_REUSEADDR, SHARES_BOUND_PORTS};
+use crate::system::{NEEDS_REUSEADDR, SHARES_BOUND_PORTS, set_reuse_port};
 
 const FIRST: u16 = 10_000;
 
@@ -39,12 +39,31 @@ pub fn hold(address: SocketAddr) -> Option<TcpSocket> {
     SHARES_BOUND_PORTS.then(|| bind(address).ok()).flatten()
 }
 
+/// Takes over the port of a listener that is about to be closed, if the system can. The port is never free in between.
+pub(crate) fn take_over(listener: &tokio::net::TcpListener) -> io::Result<Option<TcpSocket>> {
+    if !SHARES_BOUND_PORTS {
+        return Ok(None);
+    }
+    let address = listener.local_addr()?;
+    let socket = unbound(address)?;
+    set_reuse_port(listener, true)?;
+    set_reuse_port(&socket, true)?;
+    socket.bind(address)?;
+    set_reuse_port(&socket, false)?;
+    Ok(Some(socket))
+}
+
 /// Binds a socket. Connections that an earlier listener has left do not prevent that, but a listener on the same
 /// address does.
 pub fn bind(address: SocketAddr) -> io::Result<TcpSocket> {
+    let socket = unbound(address)?;
+    socket.bind(address).map(|()| socket)
+}
+
+fn unbound(address: SocketAddr) -> io::Result<TcpSocket> {
     let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
     socket.set_reuseaddr(NEEDS_REUSEADDR)?;
-    socket.bind(address).map(|()| socket)
+    Ok(socket)
 }
 
 /// The ports that the system never picks by itself. The ephemeral ports of macOS and Windows start at 49,152.
@@ -78,6 +97,19 @@ mod tests {
     use std::net::{TcpListener, TcpStream};
 
     use super::*;
+
+    #[cfg(target_os = "linux")]
+    #[tokio::test]
+    async fn a_port_is_taken_over_before_its_listener_closes() {
+        let listener = tokio::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
+        let address = listener.local_addr().unwrap();
+        let _held = take_over(&listener).unwrap();
+        drop(listener);
+        assert_eq!(TcpStream::connect(address).unwrap_err().kind(), io::ErrorKind::ConnectionRefused);
+        assert_eq!(TcpSocket::new_v4().unwrap().bind(address).unwrap_err().kind(), io::ErrorKind::AddrInUse);
+        let _listener = TcpListener::bind(address).unwrap();
+        TcpStream::connect(address).unwrap();
+    }
 
     #[test]
     fn a_reserved_port_refuses_connections_and_has_one_listener_at_a_time() {

@@ -13,7 +13,7 @@ const RETRY: Duration = Duration::from_secs(1);
 /// Waits until the broker may accept connections, which is once it has applied its first registration. Until then,
 /// connections wait in the backlog of these listeners, or are refused.
 ///
-/// To refuse connections, a port stops listening and stays bound. Accepting and closing them would not do, because
+/// To refuse connections, a port stops listening, and stays bound if the system allows. Accepting and closing them would not do, because
 /// franz-go takes that for a wrong configuration.
 pub(crate) async fn wait_until_accepting(registration: &Registration, listeners: &mut [BoundListener]) {
     let mut clients = registration.clients.subscribe();

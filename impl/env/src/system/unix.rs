@@ -17,6 +17,11 @@ pub(crate) const NULL_DEVICE: &str = "/dev/null";
 /// Whether a bound socket can reserve a port: connections are refused, and a second socket can still listen there.
 /// Only Linux allows that.
 pub(crate) const SHARES_BOUND_PORTS: bool = cfg!(target_os = "linux");
+
+/// Sets SO_REUSEPORT. If two sockets have it, one can bind the port on which the other listens.
+pub(crate) fn set_reuse_port(socket: impl std::os::fd::AsFd, reuse: bool) -> io::Result<()> {
+    Ok(rustix::net::sockopt::set_socket_reuseport(socket, reuse)?)
+}
 /// Whether a listener needs `SO_REUSEADDR` to bind a port that still has connections in TIME_WAIT.
 pub(crate) const NEEDS_REUSEADDR: bool = true;
 

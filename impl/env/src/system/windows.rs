@@ -19,6 +19,10 @@ use crate::fs::{OpenOptions, TryLockError, Volume};
 
 pub(crate) const NULL_DEVICE: &str = "NUL";
 pub(crate) const SHARES_BOUND_PORTS: bool = false;
+
+pub(crate) fn set_reuse_port<S>(_socket: S, _reuse: bool) -> io::Result<()> {
+    Err(io::ErrorKind::Unsupported.into())
+}
 /// Here the option would let a socket take a port on which another one listens.
 pub(crate) const NEEDS_REUSEADDR: bool = false;
 
