@@ -66,11 +66,6 @@ pub trait KafkaModel: Explore + sealed::Sealed {
     }
 }
 
-/// Makes the program in the manual a doctest.
-#[cfg(doctest)]
-#[doc = include_str!("../../docs/library.md")]
-struct Manual;
-
 mod sealed {
     pub trait Sealed {}
 }

@@ -11,3 +11,8 @@ pub mod model_based;
 pub mod mutate;
 pub mod scenarios;
 pub mod venv;
+
+/// Makes the program in `docs/library.md` a doctest.
+#[cfg(doctest)]
+#[doc = include_str!("../../../docs/library.md")]
+struct Manual;

@@ -1,4 +1,4 @@
-//! The four methods that `docs/library.md` lists, on all seven types. The page's program is a doctest of `models.rs`.
+//! The four methods that `docs/library.md` lists, on all seven types. The page's program is a doctest of `dev/model-tests`.
 
 use std::fmt::Debug;
 use std::hash::Hash;
