@@ -17,6 +17,9 @@ const MAX_PROSE: usize = 200;
 const LONG: &[(&str, &str)] =
     &[("impl/wire/src/metadata/records.rs", "`cargo xtask schemas` writes it from the definitions of Kafka")];
 
+/// The folders of the crates that the binary links, from the ground up.
+const FLOORS: [&[&str]; 4] = [&["trace"], &["impl", "model"], &["conformance", "tools"], &["control"]];
+
 /// The crates that are stacks of layers, each with its modules from the ground up. A module imports only from those
 /// before it.
 const LAYERS: [(&str, &str); 3] = [
@@ -31,7 +34,7 @@ const LAYERS: [(&str, &str); 3] = [
          service sweep runner metrics page http client",
     ),
     (
-        "lint/src/",
+        "tools/lint/src/",
         "place allow version values settings source repository code lines charts server clients dependencies \
          found common readers claim \
          checks judge report command_config running question answers testing",
@@ -196,7 +199,7 @@ fn imports_that_lead_up(path: &str, text: &str) -> Vec<String> {
 
 /// Imports of one of `lint`'s readers from another.
 fn imports_between_readers(path: &str, text: &str) -> Vec<String> {
-    let Some(file) = path.strip_prefix("lint/src/readers/") else { return vec![] };
+    let Some(file) = path.strip_prefix("tools/lint/src/readers/") else { return vec![] };
     let own = file.split(['/', '.']).next();
     let outside = "super::".repeat(file.split('/').count());
     lines_with(text, |line| {
@@ -207,7 +210,7 @@ fn imports_between_readers(path: &str, text: &str) -> Vec<String> {
 
 /// Marks of templates and placeholders in the readers or the judge of `lint`, which must ask `values` instead.
 fn marks_of_templates(path: &str, text: &str) -> Vec<String> {
-    let is_in = |modules: &[&str]| modules.iter().any(|module| path.starts_with(&format!("lint/src/{module}")));
+    let is_in = |modules: &[&str]| modules.iter().any(|module| path.starts_with(&format!("tools/lint/src/{module}")));
     // These parse languages of which such marks are a part.
     if !is_in(&["common", "readers", "judge", "question"]) || is_in(&["readers/terraform/syntax", "readers/code"]) {
         return vec![];
@@ -221,7 +224,7 @@ fn marks_of_templates(path: &str, text: &str) -> Vec<String> {
 
 /// A file without its unit tests. Those of `lint` run all of its stages.
 fn without_lints_tests<'a>(path: &str, text: &'a str) -> &'a str {
-    match path.strip_prefix("lint/src/") {
+    match path.strip_prefix("tools/lint/src/") {
         Some(file) if file.split(['/', '.']).any(|module| module == "tests") => "",
         Some(_) => text.split("#[cfg(test)]\nmod tests {").next().unwrap_or(text),
         None => text,
@@ -313,6 +316,7 @@ fn wrong_dependencies(crates: &Crates) -> Vec<String> {
     }
     let in_dev = files(&["Cargo.toml"]).into_iter().filter(|(path, _)| path.starts_with("dev/"));
     let in_dev: Vec<String> = in_dev.map(|(_, manifest)| dependencies(&manifest).0).collect();
+    wrong.extend(dependencies_that_lead_up(crates));
     let one = |name: &str| vec![name.to_owned()];
     let bans =
         [("control", one("workload")), ("lint", one("broker")), ("tools", one("broker")), ("bellwether", in_dev)];
@@ -331,9 +335,31 @@ fn wrong_dependencies(crates: &Crates) -> Vec<String> {
     wrong
 }
 
+/// Dependencies on a crate of another folder that is not lower in [`FLOORS`].
+fn dependencies_that_lead_up(crates: &Crates) -> Vec<String> {
+    let mut places = BTreeMap::new();
+    for (path, manifest) in files(&["Cargo.toml"]) {
+        let folder = path.split('/').next().unwrap_or("").to_owned();
+        if let Some(floor) = FLOORS.iter().position(|floor| floor.contains(&folder.as_str())) {
+            places.insert(dependencies(&manifest).0, (floor, folder));
+        }
+    }
+    let mut wrong = Vec::new();
+    for (name, (floor, folder)) in &places {
+        for used in &crates[name] {
+            let Some((used_floor, used_folder)) = places.get(used) else { continue };
+            if used_folder != folder && used_floor >= floor {
+                wrong.push(format!("{name} uses {used}, but {used_folder}/ is not below {folder}/"));
+            }
+        }
+    }
+    wrong
+}
+
 /// Requests for metadata or a coordinator that a command builds itself.
 fn lookups_outside_the_client(path: &str, text: &str) -> Vec<String> {
-    let is_command = ["control/src/", "lint/src/", "tools/src/", "src/"].iter().any(|folder| path.starts_with(folder));
+    let is_command =
+        ["control/src/", "tools/lint/src/", "tools/kafka/src/", "src/"].iter().any(|folder| path.starts_with(folder));
     let built = ["MetadataRequest::default", "FindCoordinatorRequest::default"];
     lines_with(if is_command { text } else { "" }, |line| {
         built
@@ -356,7 +382,7 @@ fn the_oracle_decides_no_rule_itself() {
 fn commands_look_up_brokers_and_coordinators_through_the_client() {
     check(&["rs"], lookups_outside_the_client);
     let found = |path| lookups_outside_the_client(path, "ask(MetadataRequest::default())").len();
-    assert_eq!(["tools/src/a.rs", "client/src/a.rs"].map(found), [1, 0]);
+    assert_eq!(["tools/kafka/src/a.rs", "impl/client/src/a.rs"].map(found), [1, 0]);
 }
 
 #[test]
@@ -447,8 +473,8 @@ fn each_check_finds_its_kind_of_problem() {
     let of = |file: &str, text: &str| imports_that_lead_up(&format!("control/src/{file}"), text).len();
     assert_eq!((of("requests/log.rs", "use crate::sweep::x;"), of("sweep.rs", "use crate::requests::x;")), (1, 0));
 
-    assert_eq!(imports_that_lead_up("lint/src/source.rs", "use crate::found::Found;").len(), 1);
-    let of = |file: &str, text: &str| imports_between_readers(&format!("lint/src/readers/{file}"), text).len();
+    assert_eq!(imports_that_lead_up("tools/lint/src/source.rs", "use crate::found::Found;").len(), 1);
+    let of = |file: &str, text: &str| imports_between_readers(&format!("tools/lint/src/readers/{file}"), text).len();
     assert_eq!((of("helm.rs", "use super::spring::x;"), of("helm/files.rs", "use super::charts::x;")), (1, 0));
     assert_eq!(of("helm/files.rs", "use crate::readers::helm::x;\nuse crate::readers::spring::x;"), 1);
 
@@ -468,7 +494,9 @@ fn each_check_finds_its_kind_of_problem() {
         wrong_dependencies(&crates).len()
     };
     assert_eq!(with("oracle", "[dependencies]\nbellwether-core.workspace = true"), 1);
-    assert_eq!(with("client", "[target.'cfg(unix)'.dependencies.bellwether-model]"), 1);
+    assert_eq!(with("client", "[target.'cfg(unix)'.dependencies.bellwether-log]"), 1);
+    assert_eq!(with("broker", "[dependencies]\nbellwether-model.workspace = true"), 1, "they share no logic");
+    assert_eq!(with("broker", "[dependencies]\nbellwether-registry.workspace = true"), 1, "a tool is above it");
     assert_eq!(with("control", "[dependencies]\nload = { package = \"bellwether-workload\" }"), 1);
     assert_eq!(with("lint", "[dependencies]\nbellwether-broker.workspace = true"), 1);
     assert_eq!(with("sim", "[dependencies]\nbellwether-model-tests.workspace = true"), 1, "the binary uses it");

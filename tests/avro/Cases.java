@@ -22,7 +22,7 @@ import org.apache.avro.util.internal.Accessor;
 
 /**
  * Prints schemas and pairs of schemas with Avro's answers, one JSON object on each line. The test in
- * impl/registry/src/format/avro/deep.rs reads them.
+ * tools/registry/src/format/avro/deep.rs reads them.
  */
 final class Cases {
     private static final int PAIRS = 10_000;

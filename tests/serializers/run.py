@@ -19,7 +19,6 @@ from typing import Any
 sys.path.append(str(Path(__file__).resolve().parent.parent / "recipes"))
 
 import install
-
 from process import Failure, Process
 
 HERE = Path(__file__).resolve().parent

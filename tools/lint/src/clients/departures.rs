@@ -189,7 +189,7 @@ mod tests {
 
     #[test]
     fn the_page_has_a_section_for_each_departure_and_no_other() {
-        let page = include_str!("../../../specs/clients.md");
+        let page = include_str!("../../../../specs/clients.md");
         let sections = page.lines().filter_map(|line| line.strip_prefix("### deviation[")?.strip_suffix(']'));
         assert_eq!(BTreeSet::from_iter(sections), ALL.iter().map(|departure| departure.id).collect());
     }
