@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use bellwether_java::text;
 use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 
@@ -10,11 +11,11 @@ use crate::spelling::{describe, quote};
 
 /// The object in a body. An empty body is an empty object.
 pub(crate) fn object(body: &[u8]) -> Result<Map<String, Value>, Error> {
-    let text = std::str::from_utf8(body).map_err(|e| Error::Invalid(format!("the body is not UTF-8: {e}")))?;
+    let text = text::decode_whole(body).ok_or_else(|| Error::Invalid("the body is not UTF-8".to_owned()))?;
     if text.trim_ascii().is_empty() {
         return Ok(Map::new());
     }
-    match serde_json::from_str(text) {
+    match serde_json::from_str(&text) {
         Ok(Strict(Value::Object(object))) => Ok(object),
         Ok(Strict(other)) => Err(Error::Invalid(format!("the body must be a JSON object, not {}", describe(&other)))),
         Err(error) => Err(Error::Invalid(format!("the body is not valid JSON: {error}"))),

@@ -16,6 +16,12 @@ pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
     text
 }
 
+/// The text of a request's body, or `None` if it has invalid bytes. A body may hold U+FFFD as data.
+pub fn decode_whole(bytes: &[u8]) -> Option<Cow<'_, str>> {
+    let (text, _encoding, has_invalid_bytes) = encoding_rs::UTF_8.decode(bytes);
+    (!has_invalid_bytes).then_some(text)
+}
+
 /// Whether [`decode`] has replaced invalid bytes in this part of a file.
 pub fn has_invalid_bytes(text: &str) -> bool {
     text.contains(char::REPLACEMENT_CHARACTER)

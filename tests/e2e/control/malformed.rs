@@ -251,7 +251,7 @@ fn calls_that_make_no_sense_say_why() {
 #[test]
 fn harmless_quirks_of_clients_are_accepted() {
     let broker = Controlled::broker(&[]);
-    let body = r#"{"kind":"error","api":"offset_commit","error":16,"times":2.0,"group":null}"#;
+    let body = concat!('\u{feff}', r#"{"kind":"error","api":"offset_commit","error":16,"times":2.0,"group":null}"#);
     let as_curl = request("POST /faults", &["Content-Type: application/x-www-form-urlencoded"], body);
     let expected = json!({
         "id": 1, "kind": "error", "api": "OffsetCommit", "error": "NOT_COORDINATOR", "times": 2,

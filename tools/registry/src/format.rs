@@ -4,6 +4,8 @@ mod avro;
 mod json_schema;
 mod protobuf;
 
+use bellwether_java::text;
+
 use crate::json::Json;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -42,6 +44,8 @@ impl Format {
 
     /// `imports` includes the indirect ones. Each comes once, and after those that it needs.
     pub(crate) fn parse(self, text: &str, imports: &[Import<'_>]) -> Result<Parsed, String> {
+        // A client may have read the schema from a file, together with its byte-order mark.
+        let text = &*text::decode(text.as_bytes());
         match self {
             Format::Avro => avro::Schema::parse(text, imports).map(Parsed::Avro),
             Format::Protobuf => protobuf::Schema::parse(text, imports).map(Parsed::Protobuf),

@@ -1,5 +1,6 @@
 //! Finds a request's route, and reads its path, options and body.
 
+use bellwether_java::text;
 use percent_encoding::percent_decode_str;
 use serde_json::Value;
 
@@ -108,10 +109,11 @@ fn find_route(method: &str, segments: &[String]) -> Result<(Route, Vec<String>),
 }
 
 fn parse_body(body: &[u8]) -> Result<Object, Error> {
+    let body = text::decode_whole(body).ok_or_else(|| Code::BadRequest.with("The body is not in UTF-8."))?;
     if body.trim_ascii().is_empty() {
         return Ok(Object::new());
     }
-    match serde_json::from_slice(body) {
+    match serde_json::from_str(&body) {
         Ok(Value::Object(object)) => Ok(object),
         Ok(_) => Err(Code::BadRequest.with("The body must be a JSON object.")),
         Err(error) => Err(Code::BadRequest.with(format!("The body is not valid JSON: {error}"))),

@@ -92,6 +92,26 @@ fn a_schema_has_one_id_in_a_context() {
 }
 
 #[test]
+fn a_body_may_begin_with_a_byte_order_mark() {
+    let body = "\u{feff}{\"compatibility\": \"FULL\"}";
+    let in_utf_16: Vec<u8> = body.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [body.as_bytes(), &in_utf_16] {
+        let request = Request::parse("PUT", "/config", bytes).unwrap();
+        assert_eq!(request.body["compatibility"], "FULL");
+    }
+}
+
+#[test]
+fn a_schema_with_a_byte_order_mark_is_the_same_schema() {
+    let mut api = Api::default();
+    for (format, schema) in [("AVRO", "\"int\""), ("JSON", "{}"), ("PROTOBUF", "syntax = \"proto3\"; message M {}")] {
+        let plain = api.register(format, json!({"schemaType": format, "schema": schema}));
+        let marked = api.register(format, json!({"schemaType": format, "schema": format!("\u{feff}{schema}")}));
+        assert_eq!(marked, plain, "{format}");
+    }
+}
+
+#[test]
 fn a_long_number_is_stored_as_it_was_written() {
     let (api, mut rng) = (&mut Api::default(), Rng::new(1));
     let schema = json!({"enum": Vec::from_iter((0..100).map(|_| rng.next() as f64 / 3e25))}).to_string();
