@@ -62,7 +62,7 @@ impl Faults {
         let id = id.ok_or_else(|| Error::NotFound("there is no fault on requests".into()))?;
         match &list.get(id)?.effect {
             Effect::Requests(armed) => Ok((id, armed.clone())),
-            Effect::Node(..) => {
+            Effect::Nodes(_) => {
                 Err(Error::Refused(format!("fault {id} is on a node; only faults on requests have a count")))
             }
         }
@@ -76,7 +76,7 @@ impl Faults {
     fn warn_about<'a>(&self, entries: impl IntoIterator<Item = &'a Entry>) -> Vec<String> {
         let on_requests = entries.into_iter().filter_map(|entry| match &entry.effect {
             Effect::Requests(armed) => Some((&entry.values, armed.as_ref())),
-            Effect::Node(..) => None,
+            Effect::Nodes(_) => None,
         });
         let mut warnings = unapplied::warnings(on_requests, &self.requests);
         if !warnings.is_empty() && self.has_brokers_elsewhere() {
@@ -92,7 +92,7 @@ impl Faults {
     }
 
     pub(crate) fn any_on_nodes(&self) -> bool {
-        let on_node = |entry: &Entry| matches!(&entry.effect, Effect::Node(_, parts) if !parts.is_empty());
+        let on_node = |entry: &Entry| matches!(&entry.effect, Effect::Nodes(parts) if !parts.is_empty());
         self.list.lock().entries.values().any(on_node)
     }
 
@@ -125,24 +125,19 @@ impl Faults {
         Ok(self.insert(&mut list, Effect::Requests(armed), values))
     }
 
-    /// Injects a fault on a node. If one of its parts fails, the parts before it are healed.
-    pub(crate) async fn add_on_node(
-        &self,
-        node: NodeId,
-        parts: Vec<NodeFault>,
-        values: Values,
-    ) -> Result<Value, Error> {
+    /// Injects a fault on nodes. If one of its parts fails, the parts before it are healed.
+    pub(crate) async fn add_on_nodes(&self, parts: Vec<(NodeId, NodeFault)>, values: Values) -> Result<Value, Error> {
         self.in_turn(|this| async move {
             this.list.lock().check_room()?;
-            for (applied, part) in parts.iter().enumerate() {
-                if let Err(error) = this.impose(node, *part).await {
-                    for part in parts.iter().take(applied) {
-                        this.lift(node, *part, None).await?;
+            for (applied, (node, part)) in parts.iter().enumerate() {
+                if let Err(error) = this.impose(*node, *part).await {
+                    for (node, part) in parts.iter().take(applied) {
+                        this.lift(*node, *part, None).await?;
                     }
                     return Err(error);
                 }
             }
-            Ok(this.insert(&mut this.list.lock(), Effect::Node(node, parts), values))
+            Ok(this.insert(&mut this.list.lock(), Effect::Nodes(parts), values))
         })
         .await
     }
@@ -160,7 +155,7 @@ impl Faults {
                 let mut values = Values::default();
                 values.set("kind", "stop");
                 values.set("node", node);
-                this.insert(&mut list, Effect::Node(node, vec![NodeFault::Stop]), values);
+                this.insert(&mut list, Effect::Nodes(vec![(node, NodeFault::Stop)]), values);
             }
             started
         })
@@ -229,18 +224,18 @@ impl Faults {
     }
 
     async fn end(&self, id: u64) -> Result<(), Error> {
-        let Some(Effect::Node(node, _)) = self.effect(id) else {
+        let Some(Effect::Nodes(_)) = self.effect(id) else {
             self.requests.remove(id);
             return Ok(());
         };
         self.in_turn(|this| async move {
             // The change that held the lock before us may have ended this fault.
-            let Some(Effect::Node(_, parts)) = this.effect(id) else { return Ok(()) };
-            for part in parts {
+            let Some(Effect::Nodes(parts)) = this.effect(id) else { return Ok(()) };
+            for (node, part) in parts {
                 this.lift(node, part, Some(id)).await?;
             }
             if let Some(entry) = this.list.lock().entries.get_mut(&id) {
-                entry.effect = Effect::Node(node, Vec::new());
+                entry.effect = Effect::Nodes(Vec::new());
             }
             Ok(())
         })

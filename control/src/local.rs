@@ -190,6 +190,10 @@ impl Target for Local {
                     node.kill().await;
                     disk.lose_unflushed().map_err(ControlError::from)?;
                 }
+                NodeFault::LostDisk => {
+                    node.kill().await;
+                    node.lose_disk().await?;
+                }
                 NodeFault::Pause => node.pause()?,
                 NodeFault::CutFrom(party) => self.set_cut(party, Party::Node(id), true)?,
                 NodeFault::CutTo(party) => self.set_cut(Party::Node(id), party, true)?,
@@ -204,7 +208,7 @@ impl Target for Local {
         Box::pin(async move {
             let (_changing, node) = (self.changing.lock().await, self.node(id)?);
             match fault {
-                NodeFault::Stop | NodeFault::Kill | NodeFault::PowerCut => node.start().await?,
+                NodeFault::Stop | NodeFault::Kill | NodeFault::PowerCut | NodeFault::LostDisk => node.start().await?,
                 NodeFault::Pause => node.resume(),
                 NodeFault::CutFrom(party) => self.set_cut(party, Party::Node(id), false)?,
                 NodeFault::CutTo(party) => self.set_cut(Party::Node(id), party, false)?,
@@ -272,5 +276,5 @@ fn view(node: &ControlledNode) -> NodeView {
         NodeStatus::Paused => NodeState::Paused,
         NodeStatus::Down => NodeState::Down,
     };
-    NodeView { id: node.id(), address: node.address(), state }
+    NodeView { id: node.id(), address: node.address(), rack: node.rack(), state }
 }

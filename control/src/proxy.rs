@@ -79,7 +79,9 @@ impl Drop for Proxy {
 impl Target for Proxy {
     fn nodes(&self) -> Vec<NodeView> {
         let brokers = self.0.brokers().into_iter();
-        brokers.map(|one| NodeView { id: one.id, address: one.advertised.to_string(), state: one.state() }).collect()
+        brokers
+            .map(|one| NodeView { id: one.id, address: one.advertised.to_string(), rack: None, state: one.state() })
+            .collect()
     }
 
     fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind> {
@@ -121,7 +123,7 @@ fn check(fault: NodeFault) -> Result<(), Error> {
     match fault {
         Stop | Kill | Pause | CutFrom(Party::Clients) | CutTo(Party::Clients) => Ok(()),
         CutFrom(Party::Node(_)) | CutTo(Party::Node(_)) => Err(refused("cut the connections between brokers")),
-        PowerCut | DiskFull | DiskSlow(_) => Err(refused("reach a broker's process or disk")),
+        PowerCut | LostDisk | DiskFull | DiskSlow(_) => Err(refused("reach a broker's process or disk")),
     }
 }
 

@@ -70,6 +70,9 @@ pub struct NodeView {
     pub id: NodeId,
     /// Where clients connect to it.
     pub address: String,
+    /// Its broker.rack, if it is a node of this process and has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rack: Option<String>,
     /// Whether it runs.
     pub state: NodeState,
 }
@@ -97,6 +100,8 @@ pub enum NodeFault {
     Kill,
     /// A kill that also loses what was not flushed.
     PowerCut,
+    /// A kill that also loses the logs of all partitions.
+    LostDisk,
     /// SIGSTOP.
     Pause,
     /// Nothing from this party reaches the node.

@@ -188,6 +188,11 @@ func (f Fault) TransactionalID(transactionalID string) Fault {
 	return f.With("transactional_id", transactionalID)
 }
 
+// Rack sets the field "rack". For stop, kill, pause, cut, disk-full, disk-slow: all nodes of this rack.
+func (f Fault) Rack(rack string) Fault {
+	return f.With("rack", rack)
+}
+
 // Lasting sets the field "for_ms". For stop, kill, pause, cut, disk-full, disk-slow, error, delay, throttle, drop,
 // hang, count, registry-error, registry-delay, registry-drop, expire-credential, withdraw-permission: end the fault
 // after this time (default: when cleared).
@@ -198,6 +203,11 @@ func (f Fault) Lasting(duration time.Duration) Fault {
 // LoseUnflushed sets the field "lose_unflushed". For kill: lose what was not flushed, as in a power cut.
 func (f Fault) LoseUnflushed() Fault {
 	return f.With("lose_unflushed", true)
+}
+
+// LoseDisk sets the field "lose_disk". For kill: lose the logs of all partitions, as with a replaced disk.
+func (f Fault) LoseDisk() Fault {
+	return f.With("lose_disk", true)
 }
 
 // From sets the field "from" to a word. For cut: the other side: clients, nodes, all, or node ids (default: clients).

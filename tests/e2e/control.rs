@@ -17,6 +17,7 @@ mod owners;
 mod page;
 mod processes;
 mod proxy;
+mod racks;
 mod raw;
 mod records;
 mod registry;

@@ -31,8 +31,8 @@ pub(super) struct Entry {
 
 #[derive(Clone)]
 pub(super) enum Effect {
-    /// The parts that are still in effect. A cut has one for each party and direction.
-    Node(NodeId, Vec<NodeFault>),
+    /// The parts that are still in effect, each with its node. A cut has one for each party and direction.
+    Nodes(Vec<(NodeId, NodeFault)>),
     Requests(Arc<Armed>),
 }
 
@@ -47,13 +47,13 @@ impl Drop for Entry {
 impl Entry {
     fn is_active(&self) -> bool {
         match &self.effect {
-            Effect::Node(_, parts) => !parts.is_empty(),
+            Effect::Nodes(parts) => !parts.is_empty(),
             Effect::Requests(armed) => armed.is_active(),
         }
     }
 
     pub(super) fn takes_down(&self) -> bool {
-        matches!(&self.effect, Effect::Node(_, parts) if parts.iter().any(|part| is_down(*part)))
+        matches!(&self.effect, Effect::Nodes(parts) if parts.iter().any(|(_, part)| is_down(*part)))
     }
 
     pub(super) fn show(&self, id: u64) -> Value {
@@ -110,30 +110,30 @@ impl List {
     pub(super) fn cover(&self, node: NodeId, part: NodeFault, except: Option<u64>) -> Option<NodeFault> {
         let others = self.entries.iter().filter(|(id, _)| Some(**id) != except);
         let covers = others.filter_map(|(_, entry)| match &entry.effect {
-            Effect::Node(of, parts) => parts.iter().find(|other| subject(*of, **other) == subject(node, part)),
+            Effect::Nodes(parts) => parts.iter().find(|(of, other)| subject(*of, *other) == subject(node, part)),
             Effect::Requests(_) => None,
         });
-        covers.copied().reduce(stronger)
+        covers.map(|(_, cover)| *cover).reduce(stronger)
     }
 
     /// Records that this effect on a node has ended, for all faults that include the effect.
     pub(super) fn healed(&mut self, node: NodeId, healed: NodeFault) {
         for entry in self.entries.values_mut() {
-            if let Effect::Node(of, parts) = &mut entry.effect {
-                parts.retain(|part| subject(*of, *part) != subject(node, healed));
+            if let Effect::Nodes(parts) = &mut entry.effect {
+                parts.retain(|(of, part)| subject(*of, *part) != subject(node, healed));
             }
         }
     }
 }
 
 pub(super) fn is_down(fault: NodeFault) -> bool {
-    matches!(fault, NodeFault::Stop | NodeFault::Kill | NodeFault::PowerCut)
+    matches!(fault, NodeFault::Stop | NodeFault::Kill | NodeFault::PowerCut | NodeFault::LostDisk)
 }
 
 /// What a part acts on. Parts with the same subject overlap: healing one would heal the other.
 fn subject(node: NodeId, part: NodeFault) -> (NodeId, NodeFault) {
     match part {
-        NodeFault::Kill | NodeFault::PowerCut => (node, NodeFault::Stop),
+        NodeFault::Kill | NodeFault::PowerCut | NodeFault::LostDisk => (node, NodeFault::Stop),
         NodeFault::DiskSlow(_) => (node, NodeFault::DiskSlow(Duration::ZERO)),
         NodeFault::CutFrom(Party::Node(sender)) => (sender, NodeFault::CutTo(Party::Node(node))),
         _ => (node, part),

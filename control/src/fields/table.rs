@@ -71,7 +71,7 @@ pub(crate) enum Condition {
 pub(crate) static KINDS: &[(Kind, Form)] = &[
     (
         Kind::Node(OnNode::Stop),
-        form("stop", "Shut a node down in an orderly way", "--node 2 --for 5s", &[WHICH_NODE, FOR]),
+        form("stop", "Shut a node down in an orderly way", "--node 2 --for 5s", &[WHICH_NODE, RACK, FOR]),
     ),
     (
         Kind::Node(OnNode::Kill),
@@ -79,12 +79,12 @@ pub(crate) static KINDS: &[(Kind, Form)] = &[
             "kill",
             "Kill a node, as SIGKILL does",
             "--topic orders --lose-unflushed",
-            &[WHICH_NODE, LOSE_UNFLUSHED, FOR],
+            &[WHICH_NODE, RACK, LOSSES, FOR],
         ),
     ),
     (
         Kind::Node(OnNode::Pause),
-        form("pause", "Freeze a node, as SIGSTOP does", "--group billing --for 30s", &[WHICH_NODE, FOR]),
+        form("pause", "Freeze a node, as SIGSTOP does", "--group billing --for 30s", &[WHICH_NODE, RACK, FOR]),
     ),
     (
         Kind::Node(OnNode::Cut),
@@ -92,12 +92,12 @@ pub(crate) static KINDS: &[(Kind, Form)] = &[
             "cut",
             "Cut a node off from clients or from other nodes",
             "--node 1 --from 2,3 --direction out",
-            &[WHICH_NODE, CUT, FOR],
+            &[WHICH_NODE, RACK, CUT, FOR],
         ),
     ),
     (
         Kind::Node(OnNode::DiskFull),
-        form("disk-full", "Fail a node's writes for lack of space", "--topic orders", &[WHICH_NODE, FOR]),
+        form("disk-full", "Fail a node's writes for lack of space", "--topic orders", &[WHICH_NODE, RACK, FOR]),
     ),
     (
         Kind::Node(OnNode::DiskSlow),
@@ -105,7 +105,7 @@ pub(crate) static KINDS: &[(Kind, Form)] = &[
             "disk-slow",
             "Slow down each write and flush of a node",
             "--node 1 --ms 200",
-            &[SLOWNESS, WHICH_NODE, FOR],
+            &[SLOWNESS, WHICH_NODE, RACK, FOR],
         ),
     ),
     (
@@ -381,7 +381,11 @@ const WHICH_NODE: &[Field] = &[
     optional("transactional_id", Text, "The coordinator of this transactional id"),
 ];
 const RESTART: &[Field] = &[optional("timeout_ms", Millis(0, HOUR), "Stop waiting after this time [default: 30s]")];
-const LOSE_UNFLUSHED: &[Field] = &[optional("lose_unflushed", Flag, "Lose what was not flushed, as in a power cut")];
+const RACK: &[Field] = &[optional("rack", Text, "All nodes of this rack")];
+const LOSSES: &[Field] = &[
+    optional("lose_unflushed", Flag, "Lose what was not flushed, as in a power cut"),
+    optional("lose_disk", Flag, "Lose the logs of all partitions, as with a replaced disk"),
+];
 const CUT: &[Field] = &[
     optional("from", Parties, "The other side: clients, nodes, all, or node ids [default: clients]"),
     optional("direction", Choice(&["both", "in", "out"]), "Which traffic of the node is cut [default: both]"),

@@ -64,7 +64,7 @@ impl RemoteBrokers {
     pub(super) fn views(&self) -> Vec<NodeView> {
         let view = |(id, other): (&NodeId, &RemoteBroker)| {
             let state = if other.fenced { NodeState::Down } else { NodeState::Running };
-            NodeView { id: *id, address: other.for_clients.to_string(), state }
+            NodeView { id: *id, address: other.for_clients.to_string(), rack: None, state }
         };
         self.known.lock().iter().map(view).collect()
     }

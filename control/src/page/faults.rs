@@ -39,7 +39,11 @@ pub fn list(mut faults: Vec<Value>) -> Markup {
 
 /// The kinds of the active faults that name a node.
 pub fn kinds_on(node: NodeId, faults: &[Value]) -> BTreeSet<&str> {
-    let on_node = faults.iter().filter(|fault| is_active(fault) && fault.get("node") == Some(&node.into()));
+    let node = Value::from(node);
+    let is_in_rack =
+        |fault: &Value| fault.get("nodes").and_then(Value::as_array).is_some_and(|all| all.contains(&node));
+    let on_node =
+        faults.iter().filter(|fault| is_active(fault) && (fault.get("node") == Some(&node) || is_in_rack(fault)));
     on_node.filter_map(|fault| fault.get("kind")?.as_str()).collect()
 }
 

@@ -14,6 +14,7 @@ use crate::error::Error;
 use crate::fields::{Kind, OnAccess, OnCluster, OnNode, OnRequest, Values};
 use crate::names::{parse_api, parse_error};
 use crate::requests::{Action, RegistryFault, RequestFault, STORE_ERROR, Selector, When, Withdrawal, Withdrawn};
+use crate::spelling::quote;
 use crate::target::{NodeFault, Party, Target as _};
 
 /// A killed broker can register again only when its old session has ended, which may need a new controller first.
@@ -45,8 +46,13 @@ impl ControlService {
                 return self.faults.add_on_registry(request_fault(kind, &values)?, registry_fault(&values)?, values);
             }
             Kind::Node(kind) => {
-                let node = self.choose_node(&mut values).await?;
-                return self.faults.add_on_node(node, self.parts(kind, node, &values)?, values).await;
+                let nodes = match values.get::<String>("rack") {
+                    Some(rack) => self.choose_rack(&rack, &mut values)?,
+                    None => vec![self.choose_node(&mut values).await?],
+                };
+                let parts = self.parts(kind, &nodes, &values)?;
+                let on_each = nodes.iter().flat_map(|node| parts.iter().map(|part| (*node, *part)));
+                return self.faults.add_on_nodes(on_each.collect(), values).await;
             }
             Kind::Restart => {
                 let node = self.choose_node(&mut values).await?;
@@ -98,6 +104,24 @@ impl ControlService {
         Ok(node)
     }
 
+    /// Finds the nodes of a rack, and adds them to the fields.
+    fn choose_rack(&self, rack: &str, values: &mut Values) -> Result<Vec<NodeId>, Error> {
+        values.at_most_one_of(&["rack", "node", "topic", "group", "transactional_id"])?;
+        values.only_with("partition", "topic")?;
+        let all = self.faults.nodes();
+        let members = Vec::from_iter(all.iter().filter(|node| node.rack.as_deref() == Some(rack)).map(|node| node.id));
+        if members.is_empty() {
+            let racks = Vec::from_iter(BTreeSet::from_iter(all.into_iter().filter_map(|node| node.rack)));
+            let known = match racks.is_empty() {
+                true => "only the nodes of a broker have racks, and get them from bellwether.racks".to_owned(),
+                false => format!("the racks are {}", racks.join(", ")),
+            };
+            return Err(Error::NotFound(format!("there is no rack {}; {known}", quote(rack))));
+        }
+        values.set("nodes", members.clone());
+        Ok(members)
+    }
+
     async fn leader_or_first_replica(&self, topic: &str, partition: i32) -> Result<NodeId, Error> {
         match self.admin.leader(topic, partition).await {
             Err(leaderless @ Error::Unavailable(_)) => {
@@ -109,9 +133,11 @@ impl ControlService {
         }
     }
 
-    fn parts(&self, kind: OnNode, node: NodeId, values: &Values) -> Result<Vec<NodeFault>, Error> {
+    /// What the fault does to each of these nodes.
+    fn parts(&self, kind: OnNode, nodes: &[NodeId], values: &Values) -> Result<Vec<NodeFault>, Error> {
         Ok(match kind {
             OnNode::Stop => vec![NodeFault::Stop],
+            OnNode::Kill if values.flag("lose_disk") => vec![NodeFault::LostDisk],
             OnNode::Kill if values.flag("lose_unflushed") => vec![NodeFault::PowerCut],
             OnNode::Kill => vec![NodeFault::Kill],
             OnNode::Pause => vec![NodeFault::Pause],
@@ -123,20 +149,26 @@ impl ControlService {
                     Some("out") => vec![NodeFault::CutTo(party)],
                     _ => vec![NodeFault::CutFrom(party), NodeFault::CutTo(party)],
                 };
-                self.parties(node, values)?.into_iter().flat_map(cuts).collect()
+                self.parties(nodes, values)?.into_iter().flat_map(cuts).collect()
             }
         })
     }
 
-    fn parties(&self, node: NodeId, values: &Values) -> Result<Vec<Party>, Error> {
+    fn parties(&self, nodes: &[NodeId], values: &Values) -> Result<Vec<Party>, Error> {
         if let Some(ids) = values.get::<BTreeSet<NodeId>>("from") {
-            if ids.contains(&node) {
+            if let Some(node) = nodes.iter().find(|node| ids.contains(node)) {
                 return Err(Error::Invalid(format!("node {node} cannot be cut from itself")));
             }
             return ids.into_iter().map(|id| self.check_node(id).map(|()| Party::Node(id))).collect();
         }
-        let others: Vec<_> =
-            self.faults.brokers().iter().map(|broker| broker.id).filter(|id| *id != node).map(Party::Node).collect();
+        let others: Vec<_> = self
+            .faults
+            .brokers()
+            .iter()
+            .map(|broker| broker.id)
+            .filter(|id| !nodes.contains(id))
+            .map(Party::Node)
+            .collect();
         match values.text("from") {
             Some("nodes") if others.is_empty() => Err(Error::Refused("there are no other nodes to cut from".into())),
             Some("nodes") => Ok(others),

@@ -115,7 +115,12 @@ pub(crate) fn configs(nodes: usize, config: &Config) -> Result<Vec<Config>, Star
     first.check()?;
     let others = first.node_ids(nodes)?.enumerate().skip(1).map(|(place, id)| first.of_node(id, nodes, place < VOTERS));
     let mut configs = Vec::with_capacity(nodes);
+    let racks = Vec::from_iter(config.list("bellwether.racks"));
+    let mut racks = racks.iter().cycle();
     for mut node in std::iter::once(first.clone()).chain(others) {
+        if let Some(rack) = racks.next() {
+            node.set("broker.rack", rack)?;
+        }
         node.log_dir = node.log_dir.map(|dir| node_dir(dir, node.node_id, nodes));
         if let Some(dir) = node.metadata_dir() {
             node.set("metadata.log.dir", &node_dir(dir, node.node_id, nodes).to_string_lossy())?;

@@ -123,6 +123,7 @@ pub use error::StartError;
 pub use net::tap::{self, Tap};
 pub use net::{Peer, PeerError, raise_descriptors};
 pub use node::Node;
+pub use replica::erase_logs;
 pub use sink::TraceSink;
 
 /// A random unique id.

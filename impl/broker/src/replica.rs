@@ -56,6 +56,7 @@ pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
 pub(crate) use reading::Shared;
 pub(crate) use replicas::Replicas;
 pub(crate) use settings::TopicSettings;
+pub use store::erase_logs;
 pub(crate) use store::{
     METADATA_NAME, NODE_FOLDER, Store, check_cluster_folder, new_cluster_id, owner, replace, with_repair,
 };

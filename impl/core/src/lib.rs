@@ -158,7 +158,9 @@ pub use growth::more_replicas;
 pub use host::{Commits, HostEffect, Machine};
 pub use host::{Confirmation, ControllerLogEnd, HeldResponses, Round, RoundOutcome, driver};
 pub use image::{Broker, MetadataChanges, MetadataImage, ReplayError, Topic, TopicDefaults};
-pub use lifecycle::{ClientAdmission, Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState, clean_stop_proof};
+pub use lifecycle::{
+    ClientAdmission, Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState, clean_stop_proof, proof_at_start,
+};
 pub use metadata::{
     AcceptedIsr, BrokerStatus, ConfigResource, Endpoint, Endpoints, MalformedRecord, MetadataRecord, PartitionDelta,
 };

@@ -70,6 +70,14 @@ pub fn clean_stop_proof(rules: Rules, registered: i64, previous: i64) -> i64 {
     if registered < 0 && rules.on(Rule::RegistrationKeepsProof) { previous } else { registered }
 }
 
+/// The proof of a clean stop that a starting broker may use. `marker` is the broker epoch that the stop has left.
+/// `has_all_logs` says whether the start has found every log that the broker had, closed and unchanged.
+///
+/// A broker that lacks a log must leave that partition's ELR, or it could be elected without its records (KIP-966).
+pub fn proof_at_start(rules: Rules, marker: Option<i64>, has_all_logs: bool) -> Option<i64> {
+    marker.filter(|_| rules.holds(Rule::RegistrationAllLogs, has_all_logs))
+}
+
 /// The state of a broker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LifecycleState {

@@ -41,6 +41,8 @@ export interface Faults {
     group?: string;
     /** The coordinator of this transactional id. */
     transactionalId?: string;
+    /** All nodes of this rack. */
+    rack?: string;
     /** End the fault after this time (default: when cleared). */
     forMs?: number;
   };
@@ -56,8 +58,12 @@ export interface Faults {
     group?: string;
     /** The coordinator of this transactional id. */
     transactionalId?: string;
+    /** All nodes of this rack. */
+    rack?: string;
     /** Lose what was not flushed, as in a power cut. */
     loseUnflushed?: boolean;
+    /** Lose the logs of all partitions, as with a replaced disk. */
+    loseDisk?: boolean;
     /** End the fault after this time (default: when cleared). */
     forMs?: number;
   };
@@ -73,6 +79,8 @@ export interface Faults {
     group?: string;
     /** The coordinator of this transactional id. */
     transactionalId?: string;
+    /** All nodes of this rack. */
+    rack?: string;
     /** End the fault after this time (default: when cleared). */
     forMs?: number;
   };
@@ -88,6 +96,8 @@ export interface Faults {
     group?: string;
     /** The coordinator of this transactional id. */
     transactionalId?: string;
+    /** All nodes of this rack. */
+    rack?: string;
     /** The other side: clients, nodes, all, or node ids (default: clients). */
     from?: "clients" | "nodes" | "all" | number[];
     /** Which traffic of the node is cut (default: both). */
@@ -107,6 +117,8 @@ export interface Faults {
     group?: string;
     /** The coordinator of this transactional id. */
     transactionalId?: string;
+    /** All nodes of this rack. */
+    rack?: string;
     /** End the fault after this time (default: when cleared). */
     forMs?: number;
   };
@@ -124,6 +136,8 @@ export interface Faults {
     group?: string;
     /** The coordinator of this transactional id. */
     transactionalId?: string;
+    /** All nodes of this rack. */
+    rack?: string;
     /** End the fault after this time (default: when cleared). */
     forMs?: number;
   };

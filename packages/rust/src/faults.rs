@@ -226,6 +226,11 @@ impl Fault {
         self.with("transactional_id", transactional_id)
     }
 
+    /// Sets the field "rack". For stop, kill, pause, cut, disk-full, disk-slow: all nodes of this rack.
+    pub fn rack(self, rack: &str) -> Self {
+        self.with("rack", rack)
+    }
+
     /// Sets the field "for_ms". For stop, kill, pause, cut, disk-full, disk-slow, error, delay, throttle, drop, hang,
     /// count, registry-error, registry-delay, registry-drop, expire-credential, withdraw-permission: end the fault
     /// after this time (default: when cleared).
@@ -236,6 +241,11 @@ impl Fault {
     /// Sets the field "lose_unflushed". For kill: lose what was not flushed, as in a power cut.
     pub fn lose_unflushed(self) -> Self {
         self.with("lose_unflushed", true)
+    }
+
+    /// Sets the field "lose_disk". For kill: lose the logs of all partitions, as with a replaced disk.
+    pub fn lose_disk(self) -> Self {
+        self.with("lose_disk", true)
     }
 
     /// Sets the field "from" to a word. For cut: the other side: clients, nodes, all, or node ids (default: clients).

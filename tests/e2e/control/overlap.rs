@@ -32,7 +32,7 @@ impl Notebook {
 
 impl Target for Notebook {
     fn nodes(&self) -> Vec<NodeView> {
-        (1..=3).map(|id| NodeView { id, address: String::new(), state: NodeState::Starting }).collect()
+        (1..=3).map(|id| NodeView { id, address: String::new(), rack: None, state: NodeState::Starting }).collect()
     }
 
     fn ask(&self, _: i32, _: RangeInclusive<i16>, _: RequestKind) -> Pending<'_, ResponseKind> {

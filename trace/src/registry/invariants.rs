@@ -52,6 +52,8 @@ registry! {
         /// Once a consumer has validated its position with a leader, that leader's log has every record that the
         /// consumer has read, except for records whose truncation was reported to the consumer.
         ConsumerOneHistory = "consumer.one-history", Kind::Always, "KIP-320";
+        /// A consumer that resumes from a committed offset skips no record that the leader's log has.
+        ConsumerSkipsNothing = "consumer.skips-nothing", Kind::Always, "KIP-320";
         /// Every record that a consumer has been shown is in at least min.insync.replicas logs.
         CommittedIsReplicated = "replication.committed-is-replicated", Kind::Always, "KIP-966, KAFKA-15583";
         /// Once faults stop, there is a leader, every replica is in sync with it, and every write gets a response.

@@ -86,6 +86,10 @@ registry! {
         RegistrationCleanProof = "registration.clean-proof", Judge::Model, "KIP-966, ClusterControlManager.java";
         /// If a broker stops cleanly before it has registered, it keeps the marker of its previous clean stop.
         RegistrationKeepsProof = "registration.keeps-proof", Judge::Model, "KIP-966, LogManager.shutdown";
+        /// A stop counts as clean only if the broker's next start finds every log that the broker had, unchanged.
+        RegistrationAllLogs = "registration.all-logs", Judge::Model, "KIP-966, KIP-858";
+        /// A broker that an operator has unregistered can still prove that it stopped cleanly.
+        RegistrationAfterUnregister = "registration.after-unregister", Judge::Model, "KIP-966, ClusterControlManager.java";
         /// A replica can enter the ELR only at the moment when it leaves the ISR.
         ElrFromIsr = "elr.from-isr", Judge::Model, "KIP-966, PartitionChangeBuilder.java";
         /// The ELR is empty while the ISR has at least min.insync.replicas members.

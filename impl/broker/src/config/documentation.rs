@@ -33,6 +33,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "bellwether.memory.max.bytes",
         "Memory for the records of all nodes in this process that have no data directory, in bytes.",
     ),
+    ("bellwether.racks", "The racks of the nodes in this process, which get them in turn. It overrides broker.rack."),
     ("bellwether.run.id", "The name of this run in its trace."),
     ("broker.heartbeat.interval.ms", "How often a broker sends a heartbeat to the controller, in milliseconds."),
     ("bellwether.initial.controllers", "The first voters of a new dynamic quorum, as id@host:port:directory."),

@@ -28,6 +28,7 @@ const BY_NAME: &[&str] = &[
     "bellwether.cluster.id",
     "bellwether.initial.controllers",
     "bellwether.memory.max.bytes",
+    "bellwether.racks",
     "config.providers",
     "controlled.shutdown.enable",
     "controller.quorum.auto.join.enable",

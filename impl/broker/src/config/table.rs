@@ -51,6 +51,7 @@ pub(crate) const BROKER_CONFIGS: &[BrokerConfig] = &[
     null("bellwether.cluster.id", Text),
     row("bellwether.connection.stall.ms", Long(1, i64::MAX), "60000"),
     null("bellwether.memory.max.bytes", Long(0, i64::MAX)),
+    row("bellwether.racks", List, ""),
     null("bellwether.run.id", Text),
     row("broker.heartbeat.interval.ms", Int(i32::MIN, i32::MAX), "2000"),
     row("broker.id", Int(i32::MIN, i32::MAX), "-1"),

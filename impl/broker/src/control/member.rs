@@ -17,6 +17,7 @@ use crate::continuity::Continuity;
 use crate::error::StartError;
 use crate::net::OpenListeners;
 use crate::node::{Node, UnderTest};
+use crate::replica::erase_logs;
 use crate::sink::TraceSink;
 
 /// Whether a node runs.
@@ -87,6 +88,11 @@ impl ControlledNode {
         self.state.lock().config.broker
     }
 
+    /// Its broker.rack.
+    pub fn rack(&self) -> Option<String> {
+        self.state.lock().config.rack.clone()
+    }
+
     /// Its host, which has its disk.
     pub fn host(&self) -> &Host {
         &self.host
@@ -133,6 +139,17 @@ impl ControlledNode {
                 let _ = ended.await;
             }
         }
+    }
+
+    /// Deletes the logs of the node's partitions. The node must be down.
+    pub async fn lose_disk(&self) -> Result<(), ControlError> {
+        let Some(dir) = self.state.lock().config.log_dir.clone() else { return Ok(()) };
+        let _quick = self.host.disk().without_delay();
+        // Only the host's processes can see a disk in memory.
+        let process = Process::start(&self.host)?;
+        let erased = process.spawn(async move { erase_logs(&dir) }).await;
+        let _ = process.kill().await;
+        Ok(erased.map_err(|_| ControlError::Down(self.id))??)
     }
 
     /// Pauses the node.

@@ -9,7 +9,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use bellwether_core::Recovered;
+use bellwether_core::{Recovered, Rules, proof_at_start};
 use bellwether_env::{fs, random, spare};
 use bellwether_log::{Checkpoints, EpochCache, Log, LogConfig, LogError, Recovery};
 use bellwether_trace::{NodeId, TopicPartition};
@@ -51,6 +51,7 @@ pub(crate) struct Store {
     /// The variable or line that sets the cluster id, for messages. It is kept until the node has joined a cluster.
     cluster_origin: Mutex<Option<String>>,
     log_config: LogConfig,
+    rules: Rules,
     /// What the data directory held at the start, until its logs are recovered.
     survey: Mutex<Survey>,
     /// The checkpoints as last written, to skip writes that change nothing.
@@ -91,6 +92,22 @@ pub(crate) fn owner(dir: &Path) -> Option<NodeId> {
     text::node_of(&dir.join(META))
 }
 
+/// Deletes the partitions' logs in the data directory of a node that is down, as if its data disk were replaced. The
+/// metadata log stays, as if it had a disk of its own, and so do files that are not the broker's.
+pub fn erase_logs(dir: &Path) -> Result<(), StartError> {
+    let logs = Survey::of(dir)?.logs;
+    let erase = || {
+        logs.iter().try_for_each(|log| fs::remove_dir_all(&log.path))?;
+        for file in CHECKPOINTS.into_iter().chain([CLEAN]).map(|name| dir.join(name)) {
+            if fs::exists(&file)? {
+                fs::remove_file(&file)?;
+            }
+        }
+        fs::File::open(dir)?.sync_all()
+    };
+    erase().map_err(|error| StartError::DataDir(dir.to_owned(), error))
+}
+
 /// A random id for a new cluster. Like Kafka's, it never starts like a command line option.
 pub(crate) fn new_cluster_id() -> String {
     std::iter::repeat_with(|| text::base64(random::uuid())).find(|id| !id.starts_with('-')).unwrap_or_default()
@@ -125,6 +142,7 @@ impl Store {
             configured_cluster,
             cluster_origin: Mutex::new(config.origins.get(CLUSTER_ID).cloned()),
             log_config,
+            rules: config.rules,
             survey: Mutex::new(survey.unwrap_or_default()),
             written: Mutex::default(),
             outdated: AtomicBool::new(false),
@@ -197,10 +215,9 @@ impl Store {
         if let Some((topic, partition)) = missing.first().filter(|_| marked.is_some()) {
             tracing::warn!("the log of {topic}-{partition} is missing, so the last stop does not count as clean");
         }
-        // The marker proves nothing about a log that was not closed, has changed since, or is gone (KIP-966).
         let has_all_logs = survey.has_list_of_logs && missing.is_empty();
         let is_unchanged = found.iter().all(|log| log.clean && !log.is_behind_checkpoints);
-        Ok((found, marked.filter(|_| has_all_logs && is_unchanged)))
+        Ok((found, proof_at_start(self.rules, marked, has_all_logs && is_unchanged)))
     }
 
     fn recover_log(&self, LogFolder { path, topic, tp }: &LogFolder, survey: &Survey) -> Result<Found, StartError> {

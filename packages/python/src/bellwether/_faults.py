@@ -67,8 +67,10 @@ class FaultFields(TypedDict, total=False):
     partition: int
     group: str
     transactional_id: str
+    rack: str
     for_ms: int
     lose_unflushed: bool
+    lose_disk: bool
     from_: Literal["clients", "nodes", "all"] | list[int]
     direction: Literal["both", "in", "out"]
     ms: int

@@ -198,6 +198,11 @@ public final class Fault {
         return with("transactional_id", transactionalId);
     }
 
+    /** Sets the field "rack". For stop, kill, pause, cut, disk-full, disk-slow: all nodes of this rack. */
+    public Fault rack(String rack) {
+        return with("rack", rack);
+    }
+
     /**
      * Sets the field "for_ms". For stop, kill, pause, cut, disk-full, disk-slow, error, delay, throttle, drop, hang,
      * count, registry-error, registry-delay, registry-drop, expire-credential, withdraw-permission: end the fault after
@@ -210,6 +215,11 @@ public final class Fault {
     /** Sets the field "lose_unflushed". For kill: lose what was not flushed, as in a power cut. */
     public Fault loseUnflushed() {
         return with("lose_unflushed", true);
+    }
+
+    /** Sets the field "lose_disk". For kill: lose the logs of all partitions, as with a replaced disk. */
+    public Fault loseDisk() {
+        return with("lose_disk", true);
     }
 
     /**
