@@ -41,6 +41,9 @@ final class Findings {
         add("old-subscription", OldSubscription::harms);
         add("fetch-without-epoch", FetchWithoutEpoch::harms);
         add("clean-stop", CleanStop::harms);
+        add("failed-disk", LostDisks::failedDirectory);
+        add("deleted-log", LostDisks::deletedLog);
+        add("unregistered-broker", LostDisks::unregisteredBroker);
         add("compaction", Compaction::harms);
         add("deposed-coordinator", DeposedCoordinator::harms);
         add("deposed-transactions", OutdatedResponses::ofTransactions);

@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.BooleanSupplier;
@@ -18,6 +19,8 @@ final class Node implements AutoCloseable {
     private final Path settings;
     private final Path out;
     private final String classPath;
+    private final String clusterId;
+    private final Properties properties;
     private Process process = null;
 
     Node(Path root, String name, String clusterId, Properties properties, String classPath) throws IOException {
@@ -26,13 +29,20 @@ final class Node implements AutoCloseable {
         home = Files.createDirectories(root.resolve(name));
         settings = home.resolve("server.properties");
         out = home.resolve("out.log");
-        properties.put("log.dirs", home.resolve("data").toString());
+        this.clusterId = clusterId;
+        this.properties = properties;
+        useDirectories(data());
+    }
+
+    /** Sets log.dirs for the next start, and formats the directories that are new. */
+    void useDirectories(Path... directories) throws IOException {
+        properties.put("log.dirs", String.join(",", Arrays.stream(directories).map(Path::toString).toList()));
         try (var writer = Files.newBufferedWriter(settings)) {
             properties.store(writer, null);
         }
         try (PrintStream log = new PrintStream(Files.newOutputStream(home.resolve("format.log")))) {
             int status = kafka.tools.StorageTool.execute(
-                new String[] {"format", "-t", clusterId, "-c", settings.toString()}, log);
+                new String[] {"format", "--ignore-formatted", "-t", clusterId, "-c", settings.toString()}, log);
             if (status != 0) {
                 throw new IOException("cannot format " + name + ": status " + status);
             }
