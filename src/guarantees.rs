@@ -6,6 +6,7 @@ mod examples;
 mod own;
 mod pages;
 mod sentences;
+mod survival;
 
 use std::path::PathBuf;
 use std::process::ExitCode;

@@ -31,6 +31,9 @@ pub(super) struct OwnArgs {
     /// The topic's replication factor [default: default.replication.factor]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=i64::from(i16::MAX)))]
     replicas: Option<u32>,
+    /// The number of racks over which the replicas are spread [default: those of the brokers' broker.rack]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
+    racks: Option<u32>,
     /// The producer's settings, in any file that `lint` reads. A framework's file also configures the consumer
     #[arg(long, value_name = "FILE")]
     producer: Option<PathBuf>,
@@ -46,7 +49,7 @@ pub(super) struct OwnArgs {
     /// The version of Kafka, if the file names none; it decides the feature levels [default: 4.4]
     #[arg(long, value_name = "VERSION", conflicts_with = "bootstrap")]
     kafka_version: Option<Version>,
-    /// How many crashes may lose unflushed data, at most 2 [default: 1]
+    /// How many crashes may lose unflushed data or a whole disk, at most 2 [default: 1]
     #[arg(long, value_name = "N")]
     #[arg(value_parser = clap::value_parser!(u32).range(0..=i64::from(MAX_CRASHES_WITH_DATA_LOSS)))]
     crashes_with_data_loss: Option<u32>,
@@ -80,6 +83,7 @@ impl OwnArgs {
             command_config: self.command_config.as_deref(),
             topic_config: &self.topic_config,
             replicas: self.replicas,
+            racks: self.racks,
             producer: self.producer.as_deref(),
             consumer: self.consumer.as_deref(),
             client: self.client,

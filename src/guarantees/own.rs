@@ -154,7 +154,7 @@ fn answer(question: &Question, item: &Explanation<'_>) -> Value {
     json!({
         "question": name, "answer": (answer.possibility != Possibility::Undecided).then_some(answer.possibility),
         "sentence": item.headline, "topics": item.group.map(|group| &group.topics),
-        "brokers_down": item.group.map(|group| group.availability),
+        "brokers_down": item.group.map(|group| group.availability), "advice": item.advice,
         "example": answer.example.as_ref().map(evidence::example_json),
         "change": question.repair(answer), "departure": question.claim(answer.anomaly).departure(answer).map(evidence::departure_json),
         "finding": answer.finding, "on_kafka": answer.on_kafka,

@@ -5,10 +5,12 @@ use bellwether_lint::claim::Guarantee;
 use bellwether_lint::place::{abbreviated, printable};
 use bellwether_lint::question::{Question, internal_name};
 use bellwether_lint::settings::Origin;
+use bellwether_lint::storage::Hazard;
 use bellwether_model::guarantees::advice::{Anomaly, Answer, Availability, Finding, Log, Possibility, Topic};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::{self, Acks};
 
+use super::survival;
 use crate::report::{answer as evidence, capitalised};
 
 /// One answer, in words.
@@ -46,7 +48,9 @@ pub(super) fn result(question: &Question, answers: &Answers, required: &[Guarant
             1 => format!("With these settings, {}, and 1 other problem is possible", problem(worst)),
             more => format!("With these settings, {}, and {more} other problems are possible", problem(worst)),
         },
-        _ if !answers.is_complete() => return "INCOMPLETE: a search was stopped, or a topic could not be read.".into(),
+        _ if !answers.is_complete() => {
+            return "INCOMPLETE: a search was stopped, or some settings could not be read.".into();
+        }
         _ if required.is_empty() => "No problem is possible within the explored bounds".to_owned(),
         _ => format!("What is required ({names}) holds within the explored bounds"),
     };
@@ -94,13 +98,18 @@ pub(super) fn explain<'a>(question: &Question, all: Vec<Scoped<'a>>, is_complete
     let mut explained = Vec::new();
     let explain = |Scoped { answer, group }: Scoped<'a>| {
         let topics = group.and_then(|group| subject(question, group)).map(|topics| capitalised(&topics) + ": ");
-        let is_proved = group.is_some_and(|group| is_proved(question, answer, group));
+        let is_proved = group.is_some_and(|group| survival::proved_crashes(question, group).is_some());
+        let advice = match group.and_then(|group| group.hazard.as_ref()) {
+            Some(hazard) => with_hazard(question, answer, hazard),
+            None => advice(question, answer, is_complete, &mut explained),
+        };
         Explanation {
             answer,
             group,
-            headline: topics.unwrap_or_default() + &headline(question, answer),
-            advice: advice(question, answer, is_complete, &mut explained)
+            headline: topics.unwrap_or_default() + &headline(question, answer, group),
+            advice: advice
                 .into_iter()
+                .chain(group.into_iter().flat_map(|group| survival::limits(question, group)))
                 .chain(group.and_then(two_replicas))
                 .collect(),
             details: is_proved.then(|| PROVED.to_owned()).into_iter().chain(details(question, answer, group)).collect(),
@@ -114,17 +123,6 @@ const PROVED: &str = "In Bellwether's protocol this is proved for any size (bell
                       reassignment or a change of min.insync.replicas, a record may have fewer copies, and so survive \
                       fewer crashes that lose data.";
 
-/// Whether the theorem `durability` covers an answer. It says nothing about Apache Kafka.
-fn is_proved(question: &Question, answer: &Answer, group: &TopicGroup) -> bool {
-    let setup = &question.setup;
-    let is_covered = |topic: &Topic| {
-        let survived = if setup.elr { topic.effective_min_isr().saturating_sub(1) } else { 0 };
-        !topic.unclean && setup.crashes_with_data_loss <= survived
-    };
-    (question.protocol, answer.possibility, setup.acks(group.log)) == (Protocol::Design, Possibility::Never, Acks::All)
-        && group.settings.iter().all(is_covered)
-}
-
 /// Names the topics of a group. `None` for the one topic that a user's files describe.
 fn subject(question: &Question, group: &TopicGroup) -> Option<String> {
     let is_cluster = question.topics.is_some();
@@ -137,10 +135,14 @@ fn subject(question: &Question, group: &TopicGroup) -> Option<String> {
     }
 }
 
-fn headline(question: &Question, answer: &Answer) -> String {
+fn headline(question: &Question, answer: &Answer, group: Option<&TopicGroup>) -> String {
     let is_undecided = answer.possibility == Possibility::Undecided;
     let prefix = if is_undecided { "UNDECIDED, because a search was stopped: " } else { "" };
-    format!("{prefix}{}.", capitalised(&clause(question, answer.anomaly, answer.possibility)))
+    let condition = match group.filter(|_| answer.possibility == Possibility::Never) {
+        Some(group) => format!(", {}", survival::condition(question, group)),
+        None => String::new(),
+    };
+    format!("{prefix}{}{condition}.", capitalised(&clause(question, answer.anomaly, answer.possibility)))
 }
 
 fn clause(question: &Question, anomaly: Anomaly, possibility: Possibility) -> String {
@@ -196,6 +198,13 @@ fn advice(question: &Question, answer: &Answer, is_complete: bool, explained: &m
     all
 }
 
+/// The advice for a loss that has a cause outside the models. The replication may need a repair too.
+fn with_hazard(question: &Question, answer: &Answer, hazard: &Hazard) -> Vec<String> {
+    let mut changes = vec![hazard.fix.to_owned()];
+    changes.extend(question.repair(answer).unwrap_or_default());
+    vec![hazard.cause.clone(), format!("To rule it out: {}.", changes.join(", "))]
+}
+
 /// Keeps a "never" for two replicas from looking better than the answer for three, which mentions a defect of Kafka.
 fn two_replicas(group: &TopicGroup) -> Option<String> {
     let is_clean = group.lost.possibility == Possibility::Never && group.lost.on_kafka.is_none();
@@ -212,6 +221,7 @@ fn details(question: &Question, answer: &Answer, group: Option<&TopicGroup>) -> 
         all.extend(about_topics(question, group));
     }
     let limit = match answer.anomaly {
+        Anomaly::Lost(_) if group.is_some_and(|group| group.hazard.is_some()) => "",
         Anomaly::Lost(_) if answer.example.is_none() && answer.possibility == Possibility::May => {
             "Nothing is acknowledged, so nobody notices a record that does not arrive."
         }

@@ -52,6 +52,29 @@ fn no_loss_holds_only_with_safe_settings_in_bellwethers_protocol() {
 }
 
 #[test]
+fn never_lost_names_the_faults_that_it_allows() {
+    let sentence = |options: &str| of(&ask(SAFE, "acks=all", options).1, "lost")["sentence"].to_string();
+    assert!(sentence("").contains("as long as at most one broker at a time crashes or loses its disk"));
+    assert!(sentence("--topic-config min.insync.replicas=3").contains("as long as at most 2 brokers at a time"));
+}
+
+#[test]
+fn flushing_each_record_saves_it_from_a_power_cut_in_its_only_rack() {
+    let advice =
+        |options: &str| of(&ask(SAFE, "acks=all", &format!("--racks 1 {options}")).1, "lost")["advice"].to_string();
+    assert!(advice("").contains("an acknowledged record may be lost"));
+    assert!(advice("--topic-config flush.messages=1").contains("an acknowledged record survives"));
+}
+
+#[test]
+fn no_loss_does_not_hold_if_a_byte_order_mark_hides_a_setting_from_kafka() {
+    let server = "\u{feff}min.insync.replicas=2\ndefault.replication.factor=3\n";
+    let output = run(&[("server.properties", server.as_bytes())], "--config server.properties --require no-loss");
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("byte-order mark"));
+}
+
+#[test]
 fn nothing_can_be_required_of_a_file_that_was_not_understood() {
     let code = |name: &str, text: &str| {
         let files = [("server", SAFE.as_bytes()), (name, text.as_bytes())];

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bellwether_trace::{IntoMap as _, NodeId};
 use bellwether_wire::messages::MetadataResponse;
-use bellwether_wire::messages::metadata_response::MetadataResponseTopic;
+use bellwether_wire::messages::metadata_response::{MetadataResponseBroker, MetadataResponseTopic};
 use bellwether_wire::{ResponseError, Uuid};
 
 /// Brokers and topics, merged from the latest Metadata responses.
@@ -12,6 +12,8 @@ use bellwether_wire::{ResponseError, Uuid};
 pub struct Metadata {
     /// `host:port` of every live broker.
     pub brokers: BTreeMap<NodeId, String>,
+    /// The rack of each live broker that has one.
+    pub racks: BTreeMap<NodeId, String>,
     /// The controller, or the broker reported in its place.
     pub controller: Option<NodeId>,
     /// The requested topics.
@@ -51,6 +53,8 @@ impl Metadata {
     pub(super) fn updated(&self, response: MetadataResponse) -> Metadata {
         let brokers: BTreeMap<_, _> =
             response.brokers.iter().map(|broker| (broker.node_id.0, address(&broker.host, broker.port))).into_map();
+        let rack = |broker: &MetadataResponseBroker| Some((broker.node_id.0, broker.rack.as_ref()?.to_string()));
+        let racks = response.brokers.iter().filter_map(rack).into_map();
         let mut topics = self.topics.clone();
         for topic in response.topics {
             let Some(name) = topic.name.as_ref().map(|name| name.to_string()) else { continue };
@@ -69,7 +73,7 @@ impl Metadata {
         let controller = Some(response.controller_id.0).filter(|id| *id >= 0);
         // A broker that has just started may not know of any brokers yet.
         let brokers = if brokers.is_empty() { self.brokers.clone() } else { brokers };
-        Metadata { brokers, controller, topics }
+        Metadata { brokers, racks, controller, topics }
     }
 }
 

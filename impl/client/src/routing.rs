@@ -201,7 +201,7 @@ impl Client {
         if !brokers.contains_key(&response.controller_id.0) {
             return Err(ClientError::Broker { what: "DescribeCluster".into(), error: ResponseError::NotController });
         }
-        let metadata = Metadata { brokers, controller: Some(response.controller_id.0), topics: BTreeMap::new() };
+        let metadata = Metadata { brokers, controller: Some(response.controller_id.0), ..Metadata::default() };
         *self.0.metadata.lock().unwrap_or_else(PoisonError::into_inner) = Arc::new(metadata);
         Ok(())
     }

@@ -22,6 +22,11 @@ pub fn decode_whole(bytes: &[u8]) -> Option<Cow<'_, str>> {
     (!has_invalid_bytes).then_some(text)
 }
 
+/// Whether a file begins with the byte-order mark of UTF-8. Java's own parser takes that mark for a part of the text.
+pub fn has_utf_8_mark(bytes: &[u8]) -> bool {
+    encoding_rs::Encoding::for_bom(bytes).is_some_and(|(encoding, _)| encoding == encoding_rs::UTF_8)
+}
+
 /// Whether [`decode`] has replaced invalid bytes in this part of a file.
 pub fn has_invalid_bytes(text: &str) -> bool {
     text.contains(char::REPLACEMENT_CHARACTER)

@@ -12,6 +12,7 @@ use bellwether_model::guarantees::advice::{
 use crate::claim::{Claim, Guarantee};
 use crate::question::Question;
 use crate::server::log_of;
+use crate::storage::{Hazard, Racks};
 
 /// An answer, and the topics that it applies to.
 #[derive(Clone, Copy)]
@@ -51,6 +52,12 @@ pub struct TopicGroup {
     pub availability: Availability,
     /// The availability after the changes that `lost` proposes.
     pub availability_after_remedy: Option<Availability>,
+    /// What loses records whatever their replication. `lost` is then "may".
+    pub hazard: Option<Hazard>,
+    /// The worst spread of the replicas over racks, if the racks are known.
+    pub racks: Option<Racks>,
+    /// Whether each record is flushed, and the models find no loss as long as crashes lose no data.
+    pub is_saved_by_flushing: bool,
 }
 
 /// All answers for one user's settings.
@@ -93,11 +100,26 @@ impl Answers {
                 None => groups.push(group),
             }
         }
-        groups.iter_mut().for_each(|group| group.topics.sort());
+        for group in &mut groups {
+            group.topics.sort();
+            group.racks = question.storage.racks_of(&group.topics, group.settings[0].replicas);
+            let is_never_lost = |topic: &Topic| {
+                let flushed = Setup { topic: *topic, crashes_with_data_loss: 0, ..question.setup };
+                answer(&flushed, Anomaly::Lost(Log::Topic)).possibility == Possibility::Never
+            };
+            group.is_saved_by_flushing =
+                question.storage.all_flush(&group.topics) && group.settings.iter().all(is_never_lost);
+        }
         groups.sort_by_key(|group| Reverse(group.lost.possibility));
         for log in [Log::Offsets, Log::Transactions] {
             let names = internal.iter().filter(|name| log_of(name) == log).cloned().collect();
             groups.push(TopicGroup::new(&question.setup, log, names, answer(&question.setup, Anomaly::Lost(log))));
+        }
+        for group in &mut groups {
+            group.hazard = question.storage.hazard(group.log).cloned();
+            if group.hazard.is_some() {
+                group.lost.possibility = Possibility::May;
+            }
         }
         let worst = |anomaly| {
             let all = setups.iter().map(|setup| answer(setup, anomaly));
@@ -152,6 +174,9 @@ impl TopicGroup {
             settings: vec![setup.log(log)],
             availability: available(setup),
             availability_after_remedy,
+            hazard: None,
+            racks: None,
+            is_saved_by_flushing: false,
             lost,
         }
     }

@@ -59,8 +59,10 @@ pub enum Check {
     MinInsyncReplicas,
     UncleanElection,
     OffsetsReplicationFactor,
+    OffsetsCleanup,
     ClientLoss,
     ClientDefect,
+    EphemeralStorage,
     EligibleLeaderReplicas,
     TransactionVersion,
     TransactionLog,
@@ -69,10 +71,12 @@ pub enum Check {
     EarlyCommit,
     OffsetReset,
     ProcessedTwice,
+    Retention,
     DeleteRetention,
     RemovedReplica,
     InvalidProducer,
     IgnoredSetting,
+    RackLoss,
     SingleBroker,
     NotModelled,
     KafkaDefects,
@@ -172,6 +176,27 @@ impl Check {
                 "The topic __consumer_offsets has only one replica.",
                 "A group that loses its committed offsets reads records again, or skips records, as auto.offset.reset \
                  says. The setting applies only when the topic is created; afterwards, reassign its partitions.",
+            ),
+            Check::OffsetsCleanup => (
+                "Retention deletes records of __consumer_offsets.",
+                "The topic must be compacted, and nothing else. With cleanup.policy=delete, the last commit of a quiet \
+                 partition is deleted, and the group's next coordinator knows no offset.",
+            ),
+            Check::EphemeralStorage => (
+                "The brokers' logs end with their pods.",
+                "A pod that is replaced returns with an empty disk. Replication repairs that for one broker at a time, \
+                 but nothing is left if the pods are replaced together, as when their nodes are.",
+            ),
+            Check::Retention => (
+                "Retention is shorter than Kafka's default, or limited by size.",
+                "Retention deletes records whether or not a group has read them, and it counts from each record's own \
+                 timestamp. This is reported only with --require at-least-once or exactly-once.",
+            ),
+            Check::RackLoss => (
+                "One rack has as many replicas of a partition as min.insync.replicas.",
+                "Kafka acknowledges a record once that many replicas have it in memory, in whichever racks they are. If \
+                 they share a rack, a power cut there can lose the record. Add a rack, or flush each record. \
+                 `bellwether spec disks.md` compares the layouts.",
             ),
             Check::ClientLoss => (
                 "A client library loses records with these settings.",
@@ -274,7 +299,11 @@ impl Check {
             Check::Reordering => Anomaly::Reordered,
             Check::EarlyCommit | Check::OffsetReset => Anomaly::Missed,
             Check::ProcessedTwice | Check::TransactionVersion => Anomaly::Twice,
-            Check::DeleteRetention
+            Check::OffsetsCleanup
+            | Check::EphemeralStorage
+            | Check::Retention
+            | Check::RackLoss
+            | Check::DeleteRetention
             | Check::RemovedReplica
             | Check::InvalidProducer
             | Check::IgnoredSetting

@@ -191,13 +191,8 @@ impl Client {
     }
 
     pub(crate) fn consumer(self, entries: Vec<Entry>, notes: &mut Notes) -> Checked<Consumer> {
-        // With `by_duration`, a group can miss a record, just as with `latest`.
-        let by_duration = |entry: Entry| match entry.is(RESET) && entry.word().starts_with("by_duration:") {
-            true => Entry { value: "latest".into(), ..entry },
-            false => entry,
-        };
         let polls_ahead = entries.iter().any(|entry| entry.key == POLLS_AHEAD && entry.place().is_none());
-        let mut settings = self.translated(entries.into_iter().map(by_duration).collect());
+        let mut settings = self.translated(entries);
         for name in OF_SHARE_CONSUMERS {
             settings.warn(name, |_| true, Kind::NotModelled, NOT_FOR_SHARES);
         }
@@ -206,7 +201,11 @@ impl Client {
             Client::Librdkafka | Client::FranzGo => settings.switch(AUTO_STORE)?.unwrap_or(self == Client::Librdkafka),
             _ => polls_ahead,
         };
-        let latest = settings.choice(RESET, &[("earliest", false), ("latest", true), ("none", false)])?;
+        let latest = match settings.get_with_prefix(RESET, "by_duration:") {
+            // A group can then miss a record, just as with `latest`.
+            Some(_) => Some(true),
+            None => settings.choice(RESET, &[("earliest", false), ("latest", true), ("none", false)])?,
+        };
         let levels = [("read_committed", true), ("read_uncommitted", false)];
         let read_committed = settings.choice(ISOLATION, &levels)?;
         let new_protocol = settings.choice(PROTOCOL, &[("classic", false), ("consumer", true)])?;

@@ -80,11 +80,13 @@ pub(crate) struct Cluster {
     pub(crate) version: Option<(Version, Place)>,
     /// The line that shows that it runs with ZooKeeper. The setting `zookeeper.connect` counts by itself.
     pub(crate) zookeeper: Option<Place>,
+    /// The line that declares its brokers' storage as ephemeral.
+    pub(crate) ephemeral: Option<Place>,
 }
 
 impl Cluster {
     pub(crate) fn new(name: String, config: Config) -> Cluster {
-        Cluster { name, config, addresses: Vec::new(), brokers: None, version: None, zookeeper: None }
+        Cluster { name, config, addresses: Vec::new(), brokers: None, version: None, zookeeper: None, ephemeral: None }
     }
 
     /// Whether it has one broker, and so is taken for development.

@@ -9,11 +9,12 @@ mod development;
 mod findings;
 pub(crate) mod membership;
 mod replication;
+mod storage;
 #[cfg(test)]
 mod tests;
 mod values;
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
 
 use bellwether_model::guarantees::advice::{Advisor, Anomaly, Answer, Log, Possibility, Topic};
@@ -81,6 +82,11 @@ pub(crate) fn judge(found: &Found, options: &Options, lines: &Lines) -> Judged {
         judge.findings.remark(Check::IgnoredSetting, place, message.clone(), None);
     }
     let clusters: Vec<_> = found.clusters.iter().map(|cluster| judge.cluster(cluster)).collect();
+    let mut brokers_by_cluster = BTreeMap::new();
+    for (broker, home) in found.clusters.iter().zip(&clusters).filter_map(|(one, home)| Some((one, home.as_ref()?))) {
+        brokers_by_cluster.entry(broker.identity()).or_insert((home.setup, Vec::new())).1.push(broker);
+    }
+    brokers_by_cluster.values().for_each(|(setup, brokers)| judge.racks(brokers, setup.topic, setup.elr));
     let membership = Membership::of(&found.clusters);
     let unknown = judge.unknown_cluster(found);
     let named = |reference: Option<&str>, place| reference.map_or(&[][..], |name| membership.named(name, place));

@@ -25,6 +25,7 @@
 //! | | `clients` | each client's defaults, and its names for the settings |
 //! | | `dependencies` | the Kafka libraries in dependency files, and the defaults of their versions |
 //! | readers | `found` | what readers report: clusters, topics and applications |
+//! | | `storage` | racks, flushing and retention |
 //! | | `common` | what several readers need |
 //! | | `readers` | one module for each tool or framework |
 //! | the judge | `claim` | what the models are asked |
@@ -58,6 +59,7 @@ mod running;
 mod server;
 pub mod settings;
 mod source;
+pub mod storage;
 #[cfg(test)]
 mod testing;
 pub mod values;

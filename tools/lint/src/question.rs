@@ -20,14 +20,19 @@ use crate::place::{Place, abbreviated, printable};
 use crate::repository::STDIN;
 use crate::running;
 pub use crate::server::internal_name;
-use crate::server::{self, REPLICATION_FACTOR, Server, log_of};
+use crate::server::{self, REPLICATION_FACTOR, Server, UNCLEAN, log_of};
 use crate::settings::{Checked, Entry, Kind, Note, Notes, Origin};
+use crate::storage::{self, Hazard, Storage, UNREAD_RECORDS};
 use crate::version::Version;
 
 /// Picks an application's producer or its consumer.
 type Role = fn(&Application) -> &Option<Config>;
 const PRODUCER: Role = |both| &both.producer;
 const CONSUMER: Role = |both| &both.consumer;
+
+const UNREAD_CONTROLLERS: &str = "The controllers' settings were not read, because no broker shows them. If their files \
+     have unclean.leader.election.enable=true, any acknowledged record may be lost. Once you have checked that they do \
+     not, add --topic-config unclean.leader.election.enable=false.";
 
 /// Where the settings come from, and what to assume. A missing file stands for the defaults.
 pub struct Request<'a> {
@@ -41,6 +46,8 @@ pub struct Request<'a> {
     pub topic_config: &'a [Entry],
     /// A replication factor that overrides the default and that of existing topics.
     pub replicas: Option<u32>,
+    /// The number of racks over which the replicas are spread, in place of what the files or the cluster show.
+    pub racks: Option<u32>,
     /// The file with the producer's settings.
     pub producer: Option<&'a Path>,
     /// The file with the consumer's settings.
@@ -77,6 +84,7 @@ pub struct Question {
     pub topics: Option<BTreeMap<String, Topic>>,
     /// The topics whose settings could not be read, each with the error.
     pub unread: BTreeMap<String, String>,
+    pub(crate) storage: Storage,
     /// Each setting that the answers depend on, with what it belongs to: `brokers`, `topic`, `producer` or `consumer`.
     pub sources: Vec<(&'static str, Entry)>,
     /// Messages for the user about how the settings were read.
@@ -149,7 +157,7 @@ impl Request<'_> {
             })?;
 
         let clusters = selected(self.select, config.clusters.iter(), |cluster| &cluster.name);
-        let (server, mut topics, unread) = if self.bootstrap.is_empty() {
+        let (server, mut topics, unread, storage) = if self.bootstrap.is_empty() {
             let server = self.server(config, &clusters, &mut of_brokers)?;
             let membership = Membership::of(&config.clusters);
             let is_selected = |nth: &usize| clusters.iter().any(|one| std::ptr::eq(*one, &config.clusters[*nth]));
@@ -158,11 +166,13 @@ impl Request<'_> {
                 let homes = topic.cluster.as_ref().map_or(&[][..], |name| membership.named(name, &topic.config.place));
                 homes.is_empty() || homes.iter().any(is_selected)
             });
-            (server, topics_of(&topics, &server, &mut of_topic)?, BTreeMap::new())
+            let storage = storage_of(config, &clusters, &topics, &mut of_brokers);
+            (server, topics_of(&topics, &server, &mut of_topic)?, BTreeMap::new(), storage)
         } else {
-            let cluster = running::read(&self.bootstrap, command_config::read(self.command_config)?, &mut of_brokers)?;
-            (cluster.server, Some(cluster.topics), cluster.unread)
+            let cluster = self.running_cluster(&mut of_brokers)?;
+            (cluster.server, Some(cluster.topics), cluster.unread, cluster.storage)
         };
+        of_topic.all.extend(retention_note(self.topic_config));
         let mut setup = Setup {
             topic: self.with_options(server.topic, &mut of_topic)?,
             offsets: server.offsets,
@@ -212,6 +222,7 @@ impl Request<'_> {
             has_new_topic: self.bootstrap.is_empty() && (config.topics.is_empty() || !clusters.is_empty()),
             topics,
             unread,
+            storage: self.storage_with_options(storage),
             sources: parts
                 .iter()
                 .flat_map(|(part, notes)| notes.used.iter().map(|used| (*part, used.clone())))
@@ -219,6 +230,30 @@ impl Request<'_> {
             notes: distinct(notes()),
             has_unread_settings: notes().any(Note::may_change_answers),
         })
+    }
+
+    fn running_cluster(&self, notes: &mut Notes) -> anyhow::Result<running::Cluster> {
+        let mut cluster = running::read(&self.bootstrap, command_config::read(self.command_config)?, notes)?;
+        // Only the controller decides on unclean elections, and a topic's own setting overrides the controller's.
+        if cluster.has_unread_controllers && !self.topic_config.iter().any(|entry| entry.key == UNCLEAN) {
+            notes.push(UNREAD_CONTROLLERS.to_owned());
+            if self.required.iter().any(|guarantee| guarantee.forbids(Anomaly::Lost(Log::Topic))) {
+                cluster.unread.insert("the controllers".to_owned(), "their settings could not be read".to_owned());
+            }
+        }
+        Ok(cluster)
+    }
+
+    fn storage_with_options(&self, mut storage: Storage) -> Storage {
+        if self.racks.is_some() || self.replicas.is_some() {
+            storage.racks = self.racks.or(storage.racks);
+            storage.largest_shares.clear();
+        }
+        if let Some(flushes) = storage::flushes(self.topic_config) {
+            storage.flushes_by_default = flushes;
+            storage.flushing.clear();
+        }
+        storage
     }
 
     fn check_selection(&self, files: [&File; 3]) -> anyhow::Result<()> {
@@ -314,6 +349,27 @@ fn topics_of(all: &[&found::Topic], server: &Server, notes: &mut Notes) -> Check
         notes.all.extend(topic.config.is_partial.then(|| note(Kind::Unread, &topic.config.place, PARTIAL)));
     }
     Ok((!topics.is_empty()).then_some(topics))
+}
+
+/// What the files say about storage. `clusters` are the selected ones, each of which may be one broker.
+fn storage_of(config: &File, clusters: &[&Cluster], topics: &[&found::Topic], notes: &mut Notes) -> Storage {
+    let mut brokers = Vec::from_iter(clusters.iter().map(|cluster| &cluster.config.entries));
+    brokers.extend(clusters.is_empty().then_some(&config.plain));
+    let mut storage = Storage::default();
+    let is_one_cluster = clusters.windows(2).all(|pair| pair[0].identity() == pair[1].identity());
+    storage.racks = storage::count_racks(clusters).filter(|_| is_one_cluster);
+    storage.flushes_by_default = brokers.iter().all(|entries| storage::flushes(entries) == Some(true));
+    storage.ephemeral = clusters.iter().find_map(|cluster| cluster.ephemeral.as_ref()).map(Hazard::ephemeral_storage);
+    notes.all.extend(brokers.iter().find_map(|entries| retention_note(entries)));
+    for topic in topics {
+        storage.add_topic(topic.name.trim_start_matches("topic "), &topic.config.entries);
+        notes.all.extend(retention_note(&topic.config.entries));
+    }
+    storage
+}
+
+fn retention_note(entries: &[Entry]) -> Option<Note> {
+    storage::short_retention(entries).map(|entry| entry.note(&format!("was not explored: {UNREAD_RECORDS}.")))
 }
 
 /// Adds a note if a file was given for a client, and a reader found only other things in it.

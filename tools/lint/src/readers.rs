@@ -23,7 +23,10 @@ mod terraform;
 use crate::charts;
 use crate::common::data;
 use crate::found::Found;
+use crate::place::Unread;
 use crate::repository::Repository;
+use crate::server::is_of_brokers;
+use crate::source::{Document, Format};
 
 /// Reads every document.
 pub(crate) fn read(repository: &mut Repository) -> Found {
@@ -86,4 +89,20 @@ pub(crate) fn read_the_rest(repository: &Repository, found: &mut Found) {
     server_properties::read(repository, found);
     plain_client::read(repository, found);
     leftovers::read(repository, found);
+    found.unread.extend(repository.documents().filter_map(|document| key_hidden_by_mark(document)));
+}
+
+/// Apache Kafka reads its properties as Latin-1, so a byte-order mark becomes a part of the first key.
+pub(crate) fn key_hidden_by_mark(document: &Document) -> Option<Unread> {
+    if !document.has_mark || document.format != Format::Properties {
+        return None;
+    }
+    let first = document.entries().into_iter().next().filter(is_of_brokers)?;
+    let place = first.place().filter(|place| place.line == Some(1))?.clone();
+    let why = format!(
+        "Apache Kafka ignores {}, because it takes the file's byte-order mark for a part of the key. Save the file \
+         without the mark.",
+        first.key
+    );
+    Some(Unread { place, why })
 }

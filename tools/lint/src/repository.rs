@@ -349,7 +349,9 @@ fn parse(path: &Path, format: Format, bytes: &[u8]) -> Loaded {
     }
     let text = text::decode(bytes);
     text::check_file(&text).map_err(|(line, why)| unread(path, Some(line), why))?;
-    Ok(Arc::new(Document::of_file(path, format, &text)))
+    let mut document = Document::of_file(path, format, &text);
+    document.has_mark = text::has_utf_8_mark(bytes);
+    Ok(Arc::new(document))
 }
 
 fn unread(path: &Path, line: Option<usize>, why: impl ToString) -> Unread {

@@ -1,17 +1,20 @@
 //! `guarantees --bootstrap`: reads how a running cluster replicates each topic. It changes nothing.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail};
-use bellwether_client::{Client, ClientConfig, ClientError, ResponseError};
-use bellwether_model::guarantees::advice::Topic;
+use bellwether_client::{Client, ClientConfig, ClientError, Partition, ResponseError};
+use bellwether_model::guarantees::advice::{Log, Topic};
 
 use crate::command_config;
 use crate::place::{abbreviated, printable};
 use crate::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN};
 use crate::settings::{Entry, Notes, Origin};
+use crate::storage::{self, FLUSH, RETENTION_BYTES, RETENTION_MS, Storage, UNREAD_RECORDS};
 use crate::version::Version;
+
+const ROLES: &str = "process.roles";
 
 /// The settings of a running cluster.
 pub(crate) struct Cluster {
@@ -19,6 +22,9 @@ pub(crate) struct Cluster {
     pub(crate) topics: BTreeMap<String, Topic>,
     /// The topics whose settings could not be read, each with the error.
     pub(crate) unread: BTreeMap<String, String>,
+    pub(crate) storage: Storage,
+    /// Whether some controller may not be among the brokers whose settings were read.
+    pub(crate) has_unread_controllers: bool,
 }
 
 /// Connects to a cluster and reads its settings. `command_config` has the entries of `--command-config`.
@@ -35,7 +41,8 @@ pub(crate) fn read(bootstrap: &[String], command_config: Vec<Entry>, notes: &mut
     let read = runtime.block_on(async {
         let client = Client::connect(bootstrap, config).await?;
         let server = read_brokers(&client, notes).await?;
-        read_topics(&client, server, notes).await
+        let cluster = read_topics(&client, server, notes).await?;
+        anyhow::Ok(Cluster { has_unread_controllers: has_other_controllers(&client).await?, ..cluster })
     });
     read.with_context(|| format!("--bootstrap {}", printable(&bootstrap.join(","))))
 }
@@ -62,12 +69,34 @@ async fn read_brokers(client: &Client, notes: &mut Notes) -> anyhow::Result<Serv
     Ok(server::server(all, Version::NEWEST, notes)?)
 }
 
+/// Whether a controller may be a process of its own. No broker shows the settings in such a controller's file.
+async fn has_other_controllers(client: &Client) -> anyhow::Result<bool> {
+    let brokers = client.broker_configs(&[ROLES]).await?;
+    // With ZooKeeper, brokers have no roles, and one of them is the controller.
+    if brokers.values().all(|configs| configs.get(ROLES).is_none_or(String::is_empty)) {
+        return Ok(false);
+    }
+    let quorum = client.describe_quorum().await;
+    Ok(!quorum.is_ok_and(|quorum| quorum.voters.keys().all(|voter| brokers.contains_key(&voter.id))))
+}
+
+/// The most replicas that a partition has in one rack. The rack of a broker that is down is unknown, so it may be any.
+fn largest_share(partition: &Partition, racks: &BTreeMap<i32, String>) -> u32 {
+    let in_rack = |rack| partition.replicas.iter().filter(|id| racks.get(id).is_none_or(|own| own == rack)).count();
+    u32::try_from(racks.values().map(in_rack).max().unwrap_or(0)).unwrap_or(u32::MAX)
+}
+
 async fn read_topics(client: &Client, server: Server, notes: &mut Notes) -> anyhow::Result<Cluster> {
     let all = client.all_topics().await?;
     let names: Vec<&str> = all.keys().map(String::as_str).collect();
-    let mut configs = client.topic_configs(&names, &[MIN_ISR, UNCLEAN, CLEANUP]).await?;
-    let mut cluster = Cluster { server, topics: BTreeMap::new(), unread: BTreeMap::new() };
-    let (mut compacted, mut behind) = (Vec::new(), Vec::new());
+    let mut configs =
+        client.topic_configs(&names, &[MIN_ISR, UNCLEAN, CLEANUP, FLUSH, RETENTION_MS, RETENTION_BYTES]).await?;
+    let racks = client.refresh(&[]).await?.racks.clone();
+    let rack_count = u32::try_from(BTreeSet::from_iter(racks.values()).len())?;
+    let storage = Storage { racks: Some(rack_count).filter(|count| *count > 0), ..Storage::default() };
+    let (topics, unread) = Default::default();
+    let mut cluster = Cluster { server, topics, unread, storage, has_unread_controllers: false };
+    let (mut compacted, mut behind, mut short_lived) = (Vec::new(), Vec::new(), Vec::new());
     for (name, topic) in all {
         let own = configs.remove(&name).filter(|own| own.as_ref().map_or(true, |own| own.contains_key(MIN_ISR)));
         let own = own.unwrap_or_else(|| Err(ClientError::Incomplete("DescribeConfigs".into())));
@@ -89,11 +118,25 @@ async fn read_topics(client: &Client, server: Server, notes: &mut Notes) -> anyh
         // A topic is as safe as its weakest partition.
         let fewest = topic.partitions.values().map(|partition| partition.replicas.len()).min().unwrap_or(1);
         let default = Topic { replicas: u32::try_from(fewest)?.max(1), ..server.topic };
-        let read = server::topic(default, entries(&printable(&name), own), &mut Notes::default())?;
+        let own = entries(&printable(&name), own);
+        cluster.storage.add_topic(&name, &own);
+        let shares = topic.partitions.values().map(|partition| largest_share(partition, &racks));
+        cluster.storage.largest_shares.extend(shares.max().map(|share| (name.clone(), share)));
+        let deletes = server::log_of(&name) == Log::Topic && storage::deleting_policy(&own).is_some();
+        if deletes && storage::short_retention(&own).is_some() {
+            short_lived.push(name.clone());
+        }
+        let read = server::topic(default, own, &mut Notes::default())?;
         cluster.topics.insert(name, read);
     }
     if !compacted.is_empty() {
         notes.push(format!("Compaction was not explored: {COMPACTED}. It is on for {}.", abbreviated(&compacted)));
+    }
+    if !short_lived.is_empty() {
+        notes.push(format!(
+            "Retention was not explored: {UNREAD_RECORDS}. It is short for {}.",
+            abbreviated(&short_lived)
+        ));
     }
     if !behind.is_empty() {
         notes.push(format!(

@@ -42,8 +42,6 @@ pub(crate) const OF_CLIENTS: [&str; 6] = [
 pub(crate) const SAFE_TOPIC: Topic = Topic { replicas: 3, min_isr: 2, unclean: false };
 
 pub(crate) const COMPACTED: &str = "a consumer that falls behind misses the records that compaction removes";
-const FLUSHED: &str =
-    "was not used. If every record is flushed before it is acknowledged, try --crashes-with-data-loss 0.";
 
 /// A cluster's defaults for new topics, and its feature levels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -62,7 +60,6 @@ pub(crate) fn server(entries: Vec<Entry>, version: Version, notes: &mut Notes) -
     settings.warn(ZOOKEEPER, is_set, Kind::NotModelled, "is set, but the models describe only clusters with KRaft.");
     let followers = "lets consumers read from followers, which was not explored.";
     settings.warn(REPLICA_SELECTOR, is_set, Kind::NotModelled, followers);
-    settings.warn("log.flush.interval.messages", |value| value == "1", Kind::Remark, FLUSHED);
     settings.warn(LOG_CLEANUP, is_compacted, Kind::Remark, &format!("was not explored: {COMPACTED}."));
     let mut number = |owner: &str, name, least, default: u32| {
         let number = settings.number(name, least)?;
@@ -92,7 +89,6 @@ pub(crate) fn topic(default: Topic, mut entries: Vec<Entry>, notes: &mut Notes) 
         entries.retain(|entry| !entry.is(REPLICATION_FACTOR));
     }
     let mut settings = Settings::with_exact_names(entries);
-    settings.warn("flush.messages", |value| value == "1", Kind::Remark, FLUSHED);
     settings.warn(CLEANUP, is_compacted, Kind::Remark, &format!("was not explored: {COMPACTED}."));
     let replicas = settings.number(REPLICATION_FACTOR, 1)?.unwrap_or(default.replicas);
     let min_isr = settings.number(MIN_ISR, 1)?.unwrap_or(default.min_isr);
@@ -101,6 +97,11 @@ pub(crate) fn topic(default: Topic, mut entries: Vec<Entry>, notes: &mut Notes) 
     misplaced.extend(NAMES.iter().chain(&FEATURES).map(|name| (*name, "brokers".to_owned(), Kind::Ignored)));
     settings.finish(&misplaced, notes);
     Ok(Topic { replicas, min_isr, unclean })
+}
+
+/// Whether an entry is a setting of brokers that the answers depend on.
+pub(crate) fn is_of_brokers(entry: &Entry) -> bool {
+    NAMES.contains(&&*entry.key) || FEATURES.contains(&&*entry.key)
 }
 
 /// The line that makes these brokers use ZooKeeper.

@@ -261,6 +261,12 @@ impl Settings {
         Some(entry)
     }
 
+    /// Like [`Settings::get`], but leaves the setting unread unless its value begins with `prefix`.
+    pub(crate) fn get_with_prefix(&mut self, name: &'static str, prefix: &str) -> Option<Entry> {
+        let last = self.unread.iter().rfind(|entry| (self.is_name)(&entry.key, name))?;
+        if last.word().starts_with(prefix) { self.get(name) } else { None }
+    }
+
     pub(crate) fn choice<T: Copy>(&mut self, name: &'static str, choices: &[(&str, T)]) -> Checked<Option<T>> {
         let Some(entry) = self.get(name) else { return Ok(None) };
         let chosen = choices

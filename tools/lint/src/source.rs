@@ -226,6 +226,8 @@ pub(crate) struct Document {
     pub(crate) holders: Vec<Holder>,
     /// Where and why parsing failed.
     pub(crate) error: Option<(Place, String)>,
+    /// Whether the file begins with the byte-order mark of UTF-8.
+    pub(crate) has_mark: bool,
     /// False if the text is a quoted string, all of whose lines stand on one line of the file.
     keeps_lines: bool,
 }
@@ -271,6 +273,7 @@ impl Document {
             parts,
             holders: Vec::new(),
             error: None,
+            has_mark: false,
             keeps_lines: true,
         }
     }

@@ -80,6 +80,8 @@ impl<'a> Judge<'a> {
             self.log(log, home.setup, &home, None);
         }
         self.default_retention(&cluster.name, config, offsets.replicas);
+        self.short_retention(&cluster.name, config);
+        self.ephemeral_storage(cluster);
         Some(home)
     }
 
@@ -100,6 +102,11 @@ impl<'a> Judge<'a> {
         (setup.topic, setup.offsets, setup.transactions) = (own, own, own);
         self.log(log, setup, home, Some((topic, &notes)));
         self.topic_retention(&topic.name, &topic.config, home.cluster.map(|cluster| &cluster.config), own.replicas);
+        match log {
+            Log::Topic => self.short_retention(&topic.name, &topic.config),
+            Log::Offsets => self.offsets_cleanup(topic),
+            Log::Transactions => {}
+        }
     }
 
     /// Reports each setting that must change so that a log loses nothing.

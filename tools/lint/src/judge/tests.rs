@@ -25,6 +25,73 @@ fn safe_settings_get_only_the_note_about_kafkas_own_defects() {
     assert_eq!(server(SAFE, Severity::Note), ["kafka-defects server.properties"]);
 }
 
+/// Whether these files get a finding of this check, if at-least-once is required.
+fn has_finding(files: &[(&str, &str)], id: &str) -> bool {
+    let options = Options { required: vec![Guarantee::AtLeastOnce], ..Options::default() };
+    report(files, &options).findings.iter().any(|finding| finding.check.id() == id)
+}
+
+#[test]
+fn ephemeral_storage_is_found_in_a_strimzi_cluster_and_in_bitnamis_chart() {
+    let strimzi = |storage: &str| {
+        let kafka = format!("{{replicas: 3, storage: {storage}}}");
+        format!("apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {{name: a}}\nspec: {{kafka: {kafka}}}\n")
+    };
+    let bitnami = |enabled: bool| {
+        format!(
+            "controller: {{replicaCount: 3, persistence: {{enabled: {enabled}}}}}\nextraConfig: min.insync.replicas=2\n"
+        )
+    };
+    let is_ephemeral = |text: String| has_finding(&[("a.yaml", &text)], "ephemeral-storage");
+    assert!(is_ephemeral(strimzi("{type: ephemeral}")));
+    assert!(is_ephemeral(strimzi("{type: jbod, volumes: [{type: persistent-claim}, {type: ephemeral}]}")));
+    assert!(!is_ephemeral(strimzi("{type: persistent-claim}")));
+    assert!(is_ephemeral(bitnami(false)));
+    assert!(!is_ephemeral(bitnami(true)));
+}
+
+#[test]
+fn a_deleting_policy_is_a_problem_only_for_the_offsets_topic() {
+    let is_found = |name: &str, policy: &str| {
+        let spec = format!("{{topicName: {name}, replicas: 3, config: {{cleanup.policy: {policy}}}}}");
+        let topic = format!("apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {{name: a}}\nspec: {spec}\n");
+        has_finding(&[("topic.yaml", &topic)], "offsets-cleanup")
+    };
+    assert!(is_found("__consumer_offsets", "delete"));
+    assert!(!is_found("__consumer_offsets", "compact"));
+    assert!(!is_found("orders", "delete"));
+}
+
+#[test]
+fn a_short_retention_is_reported_only_if_a_group_must_miss_no_record() {
+    let short = format!("{SAFE}log.retention.minutes=1\n");
+    assert!(has_finding(&[("server.properties", &short)], "retention"));
+    assert!(!has_finding(&[("server.properties", SAFE)], "retention"));
+    assert_eq!(server(&short, Severity::Warning), NONE);
+}
+
+#[test]
+fn two_replicas_in_one_rack_are_reported_unless_each_record_is_flushed() {
+    let is_found = |racks: [&str; 3], more: &str| {
+        let quorum = "controller.quorum.voters=1@a:9093,2@b:9093,3@c:9093";
+        let files = [1, 2, 3].map(|id: usize| {
+            let own = SAFE.replace("node.id=1", &format!("node.id={id}"));
+            (format!("server-{id}.properties"), format!("{own}{quorum}\nbroker.rack={}\n{more}", racks[id - 1]))
+        });
+        has_finding(&files.each_ref().map(|(name, text)| (name.as_str(), text.as_str())), "rack-loss")
+    };
+    assert!(is_found(["east", "west", "east"], ""));
+    assert!(!is_found(["east", "west", "north"], ""));
+    assert!(!is_found(["east", "west", "east"], "log.flush.interval.messages=1"));
+}
+
+#[test]
+fn a_byte_order_mark_hides_the_first_key_but_not_a_comment() {
+    let settings = "min.insync.replicas=2\ndefault.replication.factor=3\nnode.id=1\n";
+    assert_eq!(server(&format!("\u{feff}{settings}"), Severity::Error), ["unread server.properties:1"]);
+    assert_eq!(server(&format!("\u{feff}# Kafka\n{settings}"), Severity::Error), NONE);
+}
+
 #[test]
 fn two_replicas_are_a_warning_on_a_kafka_that_can_elect_a_removed_one() {
     let two = SAFE.replace("factor=3", "factor=2");

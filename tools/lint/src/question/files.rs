@@ -10,7 +10,7 @@ use crate::found::{Application, Cluster, Config, Found, Topic};
 use crate::place::{Place, abbreviated};
 use crate::readers;
 use crate::repository::Repository;
-use crate::server;
+use crate::server::is_of_brokers;
 use crate::settings::{Entry, Kind, Note, Notes, Origin, same_name};
 use crate::source::{Document, Format};
 use crate::values::placeholders;
@@ -50,6 +50,7 @@ impl File {
             found.configs().next().is_none() && found.unread.is_empty() && repository.documents().count() == 1;
         readers::read_the_rest(&repository, &mut found);
         let Found { clusters, topics, applications, unread, ignored, .. } = found;
+        let hidden = readers::key_hidden_by_mark(&document);
         let (document, mut file) = (document.as_list(), File::default());
         for entry in document.entries() {
             let value = placeholders::resolve(&entry.value, &|_| None);
@@ -58,6 +59,7 @@ impl File {
         }
         if is_plain {
             file.notes.extend(doubt(&document, &file.plain));
+            file.notes.extend(hidden.map(|hidden| note(Kind::Unread, &hidden.place, hidden.why)));
             // A client's own name for a setting may be a mistake in a Java client's file. It gets a note instead.
             let has_own_name = |client: &Client| {
                 client.own_names().any(|(own, java)| !same_name(own, java) && file.plain.iter().any(|one| one.is(own)))
@@ -77,10 +79,6 @@ impl File {
         file.notes.extend(unread.chain(ignored.into_iter().map(|(place, text)| note(Kind::Ignored, &place, text))));
         Ok(File { clusters, topics, applications, recognised: Some(document.place.clone()), ..file })
     }
-}
-
-fn is_of_brokers(entry: &Entry) -> bool {
-    server::NAMES.contains(&&*entry.key) || server::FEATURES.contains(&&*entry.key)
 }
 
 pub(super) fn note(kind: Kind, place: &Place, text: impl Into<String>) -> Note {

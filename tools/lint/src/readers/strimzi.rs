@@ -12,7 +12,7 @@ use std::collections::HashSet;
 use std::path::Path;
 use std::sync::Arc;
 
-use self::pools::Pools;
+use self::pools::{Pools, ephemeral_volume};
 use crate::common::trees::{
     Collected, entry, explain_all, given, ignore, ignore_all, mapping, matters, template_at, without,
 };
@@ -125,7 +125,7 @@ pub(super) fn read(repository: &Repository, found: &mut Found) {
     for resource in files.iter().flat_map(|(_, own)| own) {
         match resource.kind {
             Kind::Kafka => {
-                let cluster = cluster(resource, pools.brokers_near(resource), "", found);
+                let cluster = cluster(resource, &pools, "", found);
                 let name = resource.cluster().unwrap_or_default();
                 let addresses = SERVICES.map(|ending| format!("{name}{ending}")).to_vec();
                 found.clusters.push(Cluster { addresses, ..cluster });
@@ -154,7 +154,7 @@ fn read_overlay(nth: usize, folder: &Path, own: &[Resource], found: &mut Found) 
     let address = |name: String| if names.contains(&name) { format!("overlay-{nth}/{name}") } else { name };
     let suffix = folder.file_name().map(|name| format!(" in overlay {}", name.to_string_lossy())).unwrap_or_default();
     for resource in clusters() {
-        let cluster = cluster(resource, pools.brokers_near(resource), &suffix, found);
+        let cluster = cluster(resource, &pools, &suffix, found);
         found.clusters.push(Cluster { addresses: resource.cluster().map(address).into_iter().collect(), ..cluster });
     }
     for resource in own.iter().filter(|resource| resource.kind == Kind::Topic) {
@@ -200,9 +200,8 @@ fn is_installation(part: &Node) -> bool {
     }
 }
 
-/// `pooled` is `None` if the cluster has no node pool with brokers, and `Some(None)` if their number is unknown.
-fn cluster(resource: &Resource, pooled: Option<Option<u32>>, suffix: &str, found: &mut Found) -> Cluster {
-    let node = &resource.node;
+fn cluster(resource: &Resource, pools: &Pools, suffix: &str, found: &mut Found) -> Cluster {
+    let (node, pooled) = (&resource.node, pools.brokers_near(resource));
     let mut settings = Collected::default();
     // The operator writes this value itself since Strimzi 0.48 (`KafkaConfiguration.DEFAULTS`). It adds no other.
     settings.entries.push(Entry::default_of("Strimzi", MIN_ISR, "1"));
@@ -230,6 +229,10 @@ fn cluster(resource: &Resource, pooled: Option<Option<u32>>, suffix: &str, found
     let config = Config { is_partial, ..Config::new(place, settings.entries, spelling) };
     Cluster {
         brokers,
+        ephemeral: match pooled {
+            Some(_) => pools.ephemeral_near(resource),
+            None => node.at("spec.kafka.storage").and_then(ephemeral_volume),
+        },
         version: version(node),
         zookeeper: zookeeper.map(|node| node.place.clone()),
         ..Cluster::new(format!("cluster {}{suffix}", resource.name()), config)

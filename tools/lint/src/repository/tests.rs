@@ -14,9 +14,10 @@ fn errors(name: &str, bytes: &[u8]) -> Vec<String> {
 
 #[test]
 fn a_brokers_file_has_the_same_errors_in_every_encoding() {
-    let text = "unclean.leader.election.enable=true\ndefault.replication.factor=3\nmin.insync.replicas=2\n";
+    // A byte-order mark would hide a setting in the first line from Kafka, which is an error of its own.
+    let text = "# Kafka\nunclean.leader.election.enable=true\ndefault.replication.factor=3\nmin.insync.replicas=2\n";
     for bytes in as_editors_save(text) {
-        let expected = "unclean-election server.properties:1 set unclean.leader.election.enable=false";
+        let expected = "unclean-election server.properties:2 set unclean.leader.election.enable=false";
         assert_eq!(errors("server.properties", &bytes), [expected], "{bytes:?}");
     }
 }

@@ -98,6 +98,7 @@ pub(super) fn read(source: &Values, version: Option<ChartVersion>, found: &mut F
         let is_partial = brokers != Some(1) && settings.report(chart.found) || !is_complete;
         Config { is_partial, ..Config::new(&place, settings.entries, spelling) }
     };
+    let ephemeral = roles.iter().find_map(|role| chart.disabled_persistence(role));
     let mut configs: Vec<Config> = roles.into_iter().map(|role| config_of(&mut chart, role)).collect();
     if brokers != Some(1) && chart.has_controllers() && chart.text("controller.controllerOnly") == Some("true") {
         let own = config_of(&mut chart, CONTROLLER);
@@ -106,7 +107,8 @@ pub(super) fn read(source: &Values, version: Option<ChartVersion>, found: &mut F
     for config in configs {
         let addresses = chart.addresses(source.name.as_deref()).into_iter().chain([address.clone()]).collect();
         let (version, zookeeper) = (chart.kafka_version(), chart.zookeeper());
-        chart.found.clusters.push(Cluster { name: name.clone(), config, addresses, brokers, version, zookeeper });
+        let (name, ephemeral) = (name.clone(), ephemeral.clone());
+        chart.found.clusters.push(Cluster { name, config, addresses, brokers, version, zookeeper, ephemeral });
     }
     chart.topics(&address, is_complete, brokers);
 }
@@ -122,6 +124,12 @@ impl Installation<'_> {
 
     fn has_controllers(&self) -> bool {
         self.has_roles() && (self.release >= WITHOUT_ZOOKEEPER || self.text("kraft.enabled") != Some("false"))
+    }
+
+    /// The line that gives the pods of this role an `emptyDir` instead of a persistent volume.
+    fn disabled_persistence(&self, role: &str) -> Option<Place> {
+        let enabled = given(&self.values, &path_of(role, "persistence.enabled"))?;
+        (enabled.text() == Some("false")).then(|| enabled.place.clone())
     }
 
     /// What a sentence calls the chart.

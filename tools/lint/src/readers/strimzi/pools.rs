@@ -1,4 +1,4 @@
-//! Counts the brokers in the node pools of a cluster.
+//! Counts the brokers in the node pools of a cluster, and finds their storage.
 //!
 //! A pool names its cluster in a label, but many clusters have the same name. A pool therefore belongs to the cluster
 //! in its own file, if there is one. A cluster takes the other pools from the widest folder in which no other cluster
@@ -7,7 +7,7 @@
 use std::collections::{HashMap, HashSet};
 
 use super::{Kind, Resource};
-use crate::place::scopes;
+use crate::place::{Place, scopes};
 use crate::source::Node;
 use crate::values::{Scalar, is_known};
 
@@ -20,6 +20,8 @@ struct Group {
     /// Pools with the same name are alternatives. The largest counts, because a single broker is not checked.
     sizes: HashMap<String, u64>,
     total: u64,
+    /// The line that gives the brokers of some pool ephemeral storage.
+    ephemeral: Option<Place>,
     /// How many clusters with this name there are.
     clusters: usize,
 }
@@ -53,6 +55,8 @@ impl Pools {
         let group = self.groups.entry((cluster, scope.to_owned())).or_default();
         group.clusters += usize::from(resource.kind == Kind::Kafka);
         if let Some(size) = size(resource).filter(|_| resource.kind == Kind::Pool) {
+            let ephemeral = resource.node.at("spec.storage").and_then(ephemeral_volume);
+            group.ephemeral = group.ephemeral.take().or(ephemeral);
             let largest = group.sizes.entry(resource.name().to_owned()).or_default();
             group.total =
                 if size == UNKNOWN { UNKNOWN } else { group.total.saturating_add(size.saturating_sub(*largest)) };
@@ -67,6 +71,16 @@ impl Pools {
         self.brokers_of(&cluster.cluster()?, file).or_else(|| self.brokers_of("", file))
     }
 
+    /// The line that gives brokers ephemeral storage, in the pools nearest to the cluster.
+    pub(super) fn ephemeral_near(&self, cluster: &Resource) -> Option<Place> {
+        let nearest = |name: String| {
+            let groups =
+                scopes(&cluster.node.place.file).map(|scope| self.groups.get(&(name.clone(), scope.to_owned())));
+            groups.flatten().find(|group| !group.sizes.is_empty())
+        };
+        nearest(cluster.cluster()?).or_else(|| nearest(String::new()))?.ephemeral.clone()
+    }
+
     fn brokers_of(&self, name: &str, file: &str) -> Option<Option<u32>> {
         let group =
             |scope: &str| self.groups.get(&(name.to_owned(), scope.to_owned())).filter(|group| !group.sizes.is_empty());
@@ -79,6 +93,13 @@ impl Pools {
         };
         Some(total.try_into().ok())
     }
+}
+
+/// The line with `type: ephemeral` in a `storage`, or in one of its volumes.
+pub(super) fn ephemeral_volume(storage: &Node) -> Option<Place> {
+    let volumes = storage.get("volumes").map(Node::items).unwrap_or_default();
+    let mut types = std::iter::once(storage).chain(volumes).filter_map(|volume| volume.get("type"));
+    types.find(|kind| kind.text() == Some("ephemeral")).map(|kind| kind.place.clone())
 }
 
 /// How many brokers a pool has. `None` if it has only controllers.
