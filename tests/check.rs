@@ -117,7 +117,7 @@ fn the_report_of_a_bound_opens_with_the_result_and_ends_with_the_worst_that_it_a
     assert!(places[0].is_some() && places.is_sorted(), "{printed}");
     assert!(printed.contains("\nF    4. broker 0: stops") && printed.contains("\nF  step 4: a fault "), "{printed}");
     assert!(printed.contains("broker 0: is leader with ISR {0}, epoch 2, log [], high watermark 0"), "{printed}");
-    assert!(printed.contains("\nNot explored: clean stops, "), "{printed}");
+    assert!(printed.contains("\nNot explored: empty disks, "), "{printed}");
 
     let (safe, _) = text(&["--bound", "records=1"]);
     assert!(safe.contains("no invariant is violated, ") && safe.contains("\nNot explored: crashes, "), "{safe}");
@@ -295,6 +295,19 @@ fn a_simulation_says_that_it_is_not_exhaustive_and_what_it_has_not_reached() {
     assert_eq!(code, Some(0));
     assert!(printed.starts_with("On 100 random paths, no invariant is violated; this is not an exhaustive search"));
     assert!(printed.contains("Not reached:\n  replication: alter-partition, configure, crash,"), "{printed}");
+}
+
+#[test]
+fn a_simulation_says_when_its_paths_have_lost_a_record_that_the_settings_do_not_protect() {
+    let first_line = |options: &[&str]| {
+        let bound = ["--bound", "brokers=1 min-isr=1 crashes=1 lossy=1"];
+        let (printed, _) = text(&[&["--simulate", "--paths", "2000"], options, &bound].concat());
+        printed.lines().next().unwrap().to_owned()
+    };
+    let plain = first_line(&[]);
+    assert!(plain.contains("but these settings do not guarantee"), "{plain}");
+    let asked = first_line(&["--breaks", "acks.all-is-durable"]);
+    assert!(asked.contains("not guaranteed"), "{asked}");
 }
 
 #[test]

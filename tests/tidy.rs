@@ -36,7 +36,7 @@ const LAYERS: [(&str, &str); 3] = [
     (
         "tools/lint/src/",
         "place allow version values settings source repository code lines charts server clients dependencies \
-         found common readers claim \
+         found storage common readers claim \
          checks judge report command_config running question answers testing",
     ),
 ];

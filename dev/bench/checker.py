@@ -12,7 +12,7 @@ from statistics import median
 
 # The first releases have no model of share groups.
 BOUNDS = {
-    "replication": "records=2 crashes=1",
+    "replication": "records=2 crashes=1 elr=false",
     "groups": "consumer=true crashes=0 expiries=1 failovers=0 joins=3 late=1 leaves=1 lost=1",
     "transactions": "aborts=1 crashes=1 failovers=0 inputs=2 late=1 older=true overlaps=1 reads=false timeouts=0",
     "quorum": "crashes=1 elections=3 lost=1 pre-vote=false records=1",

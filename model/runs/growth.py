@@ -16,7 +16,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 LIMIT = 30
-BASE = {"records": 1, "brokers": 3, "min-isr": 2}
+BASE = {"records": 1, "brokers": 3, "min-isr": 2, "elr": "false"}
 # Each parameter from what it is in the base, with what it needs besides.
 GROWTH = [
     ("records", [1, 2, 3], {}),

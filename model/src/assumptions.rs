@@ -102,6 +102,15 @@ const BY_MODELS: &[(&[&str], &[Assumption])] = &[
                             earlier requests.",
             },
             Assumption {
+                id: "model.resumes-at-once",
+                statement: "A consumer that resumes has metadata as recent as its predecessor's.",
+            },
+            Assumption {
+                id: "model.flushes-are-complete",
+                statement: "With flush.messages=1, a broker has flushed every record that it has acknowledged or \
+                            reported.",
+            },
+            Assumption {
                 id: "model.no-retention",
                 statement: "Deleting records makes no replica forget a producer, and a deleted record may be read \
                             again.",

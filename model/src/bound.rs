@@ -46,7 +46,7 @@ impl std::fmt::Display for Value {
 /// let mut bound = BASE;
 /// bound.set("crashes", "1")?;
 /// bound.set("reads", "false")?;
-/// assert_eq!(line(&bound.values()), "acks-all brokers=3 crashes=1 flights=1 min-isr=2 reads=false records=1");
+/// assert_eq!(line(&bound.values()), "acks-all brokers=3 crashes=1 elr flights=1 min-isr=2 reads=false records=1");
 /// # Ok::<(), String>(())
 /// ```
 pub fn line(values: &BTreeMap<&'static str, Value>) -> String {

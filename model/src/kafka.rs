@@ -34,6 +34,8 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
     Rule::ConfigKeepsElr,
     Rule::ElrAssigned,
     Rule::RegistrationKeepsProof,
+    Rule::RegistrationAllLogs,
+    Rule::RegistrationAfterUnregister,
     Rule::FetchResponseLastEpoch,
     Rule::GroupOneAssignment,
     Rule::AssignmentNextEpoch,

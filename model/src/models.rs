@@ -51,6 +51,8 @@ pub use crate::transactions::Transactions;
 pub trait KafkaModel: Explore + sealed::Sealed {
     /// Bellwether's protocol within a bound, which is written as for `check --bound`, such as `brokers=2 acks=1`. Other
     /// keys keep their defaults. The error says what is wrong with the bound.
+    ///
+    /// An invariant's property fails wherever the invariant is false, also where `check` says "not guaranteed".
     fn within(bound: &str) -> Result<Self, String>;
 
     /// The same model without one rule.
@@ -77,7 +79,8 @@ macro_rules! kafka_models {
         impl KafkaModel for $model {
             fn within(bound: &str) -> Result<Self, String> {
                 let pairs = keys::pairs(bound)?;
-                Ok(Self::with(Self::custom(&keys::translated(&pairs)?)?.unwrap_or_else(Self::base), Rules::ALL))
+                let bound = Self::custom(&keys::translated(&pairs)?)?.unwrap_or_else(Self::base);
+                Ok(Self::with(bound, Rules::ALL.without_waivers()))
             }
 
             fn without(self, rule: Rule) -> Self {

@@ -69,6 +69,10 @@
 //! `elr.below-min-isr`). A broker that crashed is not eligible (`elr.unclean-leaves`). Committed records then survive
 //! as long as there are fewer crashes than min.insync.replicas.
 //!
+//! **A disk is lost.** A broker that returns without its log must not pass for one that stopped cleanly, or it would be
+//! elected from the ELR. So its proof of a clean stop is void unless all its logs are there (`registration.all-logs`).
+//! A lost disk then counts as one crash.
+//!
 //! **A producer retries.** For an idempotent producer, the leader recognises the last five batches
 //! (`idempotence.window`), and rejects a gap in the sequence numbers (`idempotence.sequence`). It derives that state
 //! from its log, so the state survives elections (`idempotence.follower-state`, `idempotence.truncation`).
@@ -101,7 +105,8 @@
 //! | `step/fetch.rs` | fetches and truncation |
 //! | `step/isr.rs`, `step/alter.rs` | changes of the ISR, at the leader and at the controller |
 //! | `step/controller.rs`, `step/reassign.rs` | registration, fencing and elections; reassignments and configuration |
-//! | `step/replica.rs`, `step/consumer.rs` | crashes, restarts and applying metadata; reads |
+//! | `step/replica.rs`, `step/consumer.rs` | crashes, restarts and applying metadata; reads, and resuming from a commit |
+//! | `step/disk.rs`, `disk_faults.rs` | lost logs, a rack without power and flushing: the steps, and which of them to try |
 //! | `log.rs`, `producers.rs` | a log with its epoch cache; the state of idempotent producers |
 //! | `normal.rs`, `symmetry.rs`, `reduced.rs` | three ways to visit fewer states |
 //! | `reduced/offsets.rs`, `reduced/kafka.rs` | the reduction of Kafka's kept offsets and split fetches |
@@ -115,6 +120,7 @@ pub mod bounds;
 mod copy;
 mod dead_brokers;
 mod describe;
+mod disk_faults;
 pub(crate) mod fairness;
 #[doc(hidden)]
 pub mod guards;
@@ -134,7 +140,7 @@ pub mod step;
 mod symmetry;
 mod whole_states;
 
-pub use action::{Acks, Action, Budget, Config, Noted, Refusal, Rules};
+pub use action::{Acks, Action, Budget, Config, Kept, LogLoss, Noted, OffsetReset, Refusal, Rules};
 pub use bounds::Bound;
 pub use describe::{describe, error_name};
 pub use log::{Epoch, EpochRuns, Log, Offset, PackedLog, Record};

@@ -16,6 +16,7 @@ pub struct Rules {
     epochs_in_fetches: bool,
     new_reassignment_lists: bool,
     earlier_reassignments: bool,
+    waives_invariants: bool,
 }
 
 impl Rules {
@@ -28,6 +29,7 @@ impl Rules {
         epochs_in_fetches: false,
         new_reassignment_lists: false,
         earlier_reassignments: false,
+        waives_invariants: true,
     };
 
     /// These rules without the given one.
@@ -99,6 +101,17 @@ impl Rules {
 
     pub(crate) fn has_earlier_reassignments(self) -> bool {
         self.earlier_reassignments
+    }
+
+    /// The same rules, for a model whose invariants also fail where its settings and faults do not guarantee them.
+    #[must_use]
+    pub(crate) fn without_waivers(self) -> Self {
+        Rules { waives_invariants: false, ..self }
+    }
+
+    /// Whether an invariant's property counts as true where it is not guaranteed. `check` reports those states apart.
+    pub(crate) fn waives_invariants(self) -> bool {
+        self.waives_invariants
     }
 
     /// Whether steps take Apache Kafka's form where it differs from ours by more than a rule. `specs/kafka.md` lists

@@ -77,6 +77,8 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "findings/controller.md",
     "findings/deposed-coordinator.md",
     "findings/fetch-without-epoch.md",
+    "findings/failed-disk.md",
+    "disks.md",
     "clients.md",
     elsewhere:
     "model/deviations.md",

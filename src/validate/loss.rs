@@ -191,6 +191,7 @@ fn of_controller(event: &Event, tp: TopicPartition) -> Option<Step> {
         Event::Register { broker, clean: true, .. } => format!("registers broker {broker} after a clean stop"),
         Event::Register { broker, .. } => format!("registers broker {broker}, which has no proof of a clean stop"),
         Event::Fence { broker, .. } => format!("fences broker {broker}"),
+        Event::Unregister { broker, .. } => format!("unregisters broker {broker}"),
         Event::Unfence { broker, .. } => format!("unfences broker {broker}"),
         Event::ShutDown { broker, .. } => format!("starts the shutdown of broker {broker}"),
         Event::Reassign { target: Some(target), .. } => format!("reassigns the partition to {target:?}"),

@@ -120,6 +120,7 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("TxnIsolation", "txn-isolation"),
     ("ShareConfigure", "share-configure"),
     ("GroupJoined", "group-joined"),
+    ("Unregister", "unregister"),
     ("Launch", "launch"),
     ("Recover", "recover"),
     ("Activate", "activate"),
@@ -130,7 +131,7 @@ pub const EVENTS: &[(&str, &str)] = &[
 ];
 
 /// The index in [`EVENTS`] of the first event that only Apache Kafka has. The agent emits these.
-const FIRST_OF_KAFKA: usize = 109;
+const FIRST_OF_KAFKA: usize = 110;
 
 /// The index of an event in [`EVENTS`].
 fn listed(event: &Event) -> usize {
@@ -244,13 +245,14 @@ fn listed(event: &Event) -> usize {
         Event::TxnIsolation { .. } => 106,
         Event::ShareConfigure { .. } => 107,
         Event::GroupJoined(_) => 108,
-        Event::Launch(_) => 109,
-        Event::Recover(_) => 110,
-        Event::Activate(_) => 111,
-        Event::BumpEpoch(_) => 112,
-        Event::ApplyConfig(_) => 113,
-        Event::CheckFetch(_) => 114,
-        Event::RecordFetch(_) => 115,
+        Event::Unregister { .. } => 109,
+        Event::Launch(_) => 110,
+        Event::Recover(_) => 111,
+        Event::Activate(_) => 112,
+        Event::BumpEpoch(_) => 113,
+        Event::ApplyConfig(_) => 114,
+        Event::CheckFetch(_) => 115,
+        Event::RecordFetch(_) => 116,
     }
 }
 

@@ -125,6 +125,7 @@ mod tests {
                 changes: vec![change],
             },
             Event::DeleteTopic { topic: TopicId(5), metadata_offset: 9 },
+            Event::Unregister { broker: 2, metadata_offset: 10 },
             Event::SwitchElr { elr: false, metadata_offset: 10 },
             Event::Start { logs: vec![], clean: true },
             Event::Register {

@@ -179,6 +179,13 @@ pub enum Event {
         /// The partitions that changed.
         changes: Vec<Change>,
     },
+    /// The controller removes a broker's registration for an operator. A `fence` comes first, unless it was fenced.
+    Unregister {
+        /// The broker.
+        broker: NodeId,
+        /// The offset of this step's record.
+        metadata_offset: i64,
+    },
     /// The controller unfences a broker that has caught up with its own registration.
     Unfence {
         /// The broker.

@@ -447,6 +447,8 @@ impl Coverage {
                 outcome("propose-isr", if isr.len() > seen.isr { "expand" } else { "shrink" });
             }
             Event::LearnIsr { error, .. } => outcome("learn-isr", &code(*error)),
+            // What it does to partitions is the outcome of the `fence` before it.
+            Event::Unregister { .. } => {}
             other => outcome(other.name(), ""),
         }
         let mut action = |name: &str| {

@@ -2,8 +2,8 @@
 //! step of the model to its event.
 
 use bellwether_model::replication::{
-    Acks, Action, Alter, AlterStatus, Batch, BrokerId, Config, FetchResponse, Flight, Log, Offset, Phase, State,
-    decision, fetch_verdict, fetched_outcome, parked_response,
+    Acks, Action, Alter, AlterStatus, Batch, BrokerId, Config, FetchResponse, Flight, Log, LogLoss, Offset, Phase,
+    State, decision, fetch_verdict, fetched_outcome, parked_response,
 };
 use bellwether_trace::{
     Change, EpochStart, ErrorCode, Event, FetchRequest, FetchResult, IsrMember, NodeId, PartitionState, ProducerBatch,
@@ -37,6 +37,7 @@ pub fn action_of<L: Log>(names: &Names, state: &State<L>, node: NodeId, event: &
             let broker = at(*broker)?;
             one(Action::Fence { broker, leader: leader_of(broker, changes)? })
         }
+        Event::Unregister { broker, .. } => one(Action::Unregister { broker: at(*broker)?, leader: None }),
         Event::Unfence { broker, .. } => one(Action::Unfence { broker: at(*broker)? }),
         Event::Elect { unclean, change, .. } => {
             let leader = change.state.leader.ok_or("a requested election must have a leader")?;
@@ -66,7 +67,10 @@ pub fn action_of<L: Log>(names: &Names, state: &State<L>, node: NodeId, event: &
                 None => (0, 0),
             };
             let ran = state.broker(broker).is_some_and(|b| b.alive);
-            let stop = if *clean {
+            let has_lost_log = keep == 0 && state.broker(broker).is_some_and(|b| b.log.end() > 0);
+            let stop = if *clean && has_lost_log {
+                Action::LoseLog { broker, cause: LogLoss::FailedDirectory }
+            } else if *clean {
                 Action::Stop { broker, high_watermark }
             } else {
                 Action::Crash { broker, keep, high_watermark }
@@ -145,6 +149,9 @@ pub fn event_of<L: Log>(
         Action::Fence { broker, .. } => {
             Event::Fence { broker: names.node(broker), metadata_offset, changes: changes() }
         }
+        Action::Unregister { broker, .. } => {
+            Event::Unregister { broker: names.node(broker), metadata_offset: nodes.metadata_end() }
+        }
         Action::Unfence { broker } => {
             Event::Unfence { broker: names.node(broker), metadata_offset, changes: changes() }
         }
@@ -186,7 +193,11 @@ pub fn event_of<L: Log>(
                     .then(|| decided(names, after)),
             }
         }
-        Action::Crash { .. } | Action::Stop { .. } | Action::OutOfOrder { .. } => return None,
+        Action::Crash { .. }
+        | Action::Stop { .. }
+        | Action::LoseLog { .. }
+        | Action::CutPower { .. }
+        | Action::OutOfOrder { .. } => return None,
         Action::Restart { broker } => {
             let b = after.broker(broker)?;
             let epochs = b.log.epochs().into_iter();
@@ -240,7 +251,7 @@ pub fn event_of<L: Log>(
             end: end.into(),
             high_watermark: before.broker(broker)?.high_watermark.into(),
         },
-        Action::Validate { .. } | Action::Delete { .. } => return None,
+        Action::Validate { .. } | Action::Resume { .. } | Action::Delete { .. } => return None,
         Action::Fetch { follower, leader } => {
             let flight = after.broker(follower)?.fetch_to(leader)?;
             Event::Fetch {

@@ -172,6 +172,7 @@ fn possible(oracle: &PartitionOracle, node: NodeId, event: &Event) -> Vec<Action
         event,
         Event::Register { .. }
             | Event::Fence { .. }
+            | Event::Unregister { .. }
             | Event::Unfence { .. }
             | Event::ShutDown { .. }
             | Event::Reassign { .. }

@@ -114,6 +114,7 @@ pub(super) fn last_record(event: &Event) -> Option<Option<i64>> {
         Event::Create { metadata_offset, .. }
         | Event::Register { metadata_offset, .. }
         | Event::Fence { metadata_offset, .. }
+        | Event::Unregister { metadata_offset, .. }
         | Event::Unfence { metadata_offset, .. }
         | Event::ShutDown { metadata_offset, .. }
         | Event::Elect { metadata_offset, .. }

@@ -207,6 +207,11 @@ impl Nodes {
                 node.may_keep_proof &= !unfence;
                 Ok(())
             }
+            Event::Unregister { broker, metadata_offset } => {
+                self.append(*metadata_offset, 1)?;
+                let node = self.nodes.get(broker).filter(|n| n.epochs.iter().any(|e| *e >= 0));
+                check(!node.ok_or("the broker has never registered")?.unfenced, || "the broker is not fenced".into())
+            }
             Event::ShutDown { broker, metadata_offset, changes } => {
                 self.append(*metadata_offset, changes.len() + 1)?;
                 let node = self.nodes.get_mut(broker).filter(|n| n.unfenced);

@@ -356,8 +356,16 @@ impl PartitionOracle {
     pub(super) fn advance(&mut self, action: &Action) -> Result<(), Reason> {
         let refused = |Refusal { rule, why }| Reason { id: rule.map(Rule::id), why: why.into() };
         self.check_batches(action)?;
-        let requests = match *action {
+        // The broker that this step takes down, and the high watermark that it recovers.
+        let stopping = match *action {
             Action::Crash { broker, high_watermark, .. } | Action::Stop { broker, high_watermark } => {
+                Some((broker, high_watermark))
+            }
+            Action::LoseLog { broker, .. } => Some((broker, 0)),
+            _ => None,
+        };
+        let requests = match (*action, stopping) {
+            (_, Some((broker, high_watermark))) => {
                 // If a crash cuts a log back to an offset at which it was reset, the broker may recover that offset as
                 // its high watermark.
                 let resets = matches!(*action, Action::Crash { keep, .. } if keep == high_watermark)
@@ -372,7 +380,7 @@ impl PartitionOracle {
                 }
                 self.requests_to(broker)
             }
-            Action::Fetch { follower, leader } => {
+            (Action::Fetch { follower, leader }, _) => {
                 self.give_up(follower, leader);
                 Vec::new()
             }
@@ -383,6 +391,7 @@ impl PartitionOracle {
             Action::Apply { broker, .. }
             | Action::Crash { broker, .. }
             | Action::Stop { broker, .. }
+            | Action::LoseLog { broker, .. }
             | Action::ProposeIsr { broker, .. }
             | Action::LearnIsr { broker }
             | Action::AlterPartition { broker, .. } => Some(broker),
@@ -395,10 +404,7 @@ impl PartitionOracle {
             }
             _ => None,
         };
-        let unaware = match *action {
-            Action::Crash { broker, .. } | Action::Stop { broker, .. } if self.is_unaware(broker) => Some(broker),
-            _ => None,
-        };
+        let unaware = stopping.map(|(broker, _)| broker).filter(|broker| self.is_unaware(*broker));
         self.advance_as_configured(action).map_err(refused)?;
         if let Some(b) = unaware.and_then(|b| self.state.brokers.get_mut(usize::from(b))) {
             b.beats_on = true;
@@ -413,7 +419,7 @@ impl PartitionOracle {
             self.keep_request(broker, alter);
         }
         match *action {
-            Action::Crash { broker, .. } | Action::Stop { broker, .. } => {
+            Action::Crash { broker, .. } | Action::Stop { broker, .. } | Action::LoseLog { broker, .. } => {
                 if let (Some(highest), Some(b)) =
                     (self.highest.get_mut(usize::from(broker)), self.state.brokers.get(usize::from(broker)))
                 {

@@ -40,6 +40,10 @@ impl Oracle {
                 self.decided(node, event)?;
                 self.change_broker(*broker, changes, matches!(event, Event::Register { .. }), &mut seen)?
             }
+            Event::Unregister { broker, .. } => {
+                self.decided(node, event)?;
+                self.change_broker(*broker, &[], false, &mut seen)?
+            }
             Event::Configure { topic, changes, .. } => {
                 self.decided(node, event)?;
                 self.configure(*topic, changes)?

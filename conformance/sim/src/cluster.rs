@@ -5,10 +5,10 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_broker::{Config, HostPort, Listener, Node, Rules, StartError, Voter};
+use bellwether_broker::{Config, HostPort, Listener, Node, Rules, StartError, Voter, erase_logs};
 use bellwether_env::sim::{HostId, World};
 use bellwether_env::task::JoinHandle;
-use bellwether_env::time;
+use bellwether_env::{fs, time};
 use bellwether_trace::NodeId;
 use bellwether_workload::cluster::ClusterError;
 use bellwether_workload::journal::{Journal, Kind, Operation};
@@ -217,6 +217,17 @@ impl Cluster {
     pub(crate) fn cut_power(&mut self, node: NodeId) {
         self.world.cut_power(host(node));
         self.running.remove(&node);
+    }
+
+    /// Kills a broker, and deletes the logs of its partitions.
+    pub(crate) fn lose_disk(&mut self, node: NodeId) {
+        self.kill(node);
+        let disk = self.disk(node);
+        // A broker that has not created its directory yet has nothing to lose.
+        let erase = || if fs::is_dir(disk.dir) { erase_logs(disk.dir) } else { Ok(()) };
+        if let Err(error) = self.world.inside(disk.host, erase) {
+            panic!("the logs of node {node} cannot be deleted: {error}");
+        }
     }
 
     /// Changes a setting for each node that starts from now on.

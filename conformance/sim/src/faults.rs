@@ -161,6 +161,10 @@ impl Faults<'_> {
                 cluster.cut_power(node);
                 return Some((back_ms, Due::Start(node)));
             }
+            Fault::LostDisk { node, back_ms } => {
+                cluster.lose_disk(node);
+                return Some((back_ms, Due::Start(node)));
+            }
             Fault::ShutDown { node, back_ms } => {
                 cluster.stop(node);
                 return Some((POLL_MS, Due::Stopped(node, back_ms)));

@@ -175,6 +175,10 @@ fn fault(kind: Kind, longest_ms: u64, weak: &[NodeId], clients: usize, rng: &mut
     let client = CLIENTS + rng.below(clients as u64) as NodeId;
     match kind {
         Kind::Kill => Fault::Kill { node: weak, back_ms: lasts_ms },
+        // Every fourth power cut of a broker also destroys its disk.
+        Kind::PowerCut if weak != CONTROLLER && lasts_ms.is_multiple_of(4) => {
+            Fault::LostDisk { node: weak, back_ms: lasts_ms }
+        }
         Kind::PowerCut => Fault::PowerCut { node: weak, back_ms: lasts_ms },
         Kind::ShutDown => Fault::ShutDown { node: weak, back_ms: lasts_ms },
         Kind::Pause => Fault::Pause { node: one, lasts_ms },

@@ -75,6 +75,13 @@ pub enum Fault {
         /// Time until it restarts, in ms.
         back_ms: u64,
     },
+    /// A broker is killed, and returns without the logs of its partitions.
+    LostDisk {
+        /// The broker.
+        node: NodeId,
+        /// Time until it restarts, in ms.
+        back_ms: u64,
+    },
     /// A controlled shutdown.
     ShutDown {
         /// The node.
@@ -158,6 +165,7 @@ impl Fault {
         match self {
             Fault::Kill { node, .. }
             | Fault::PowerCut { node, .. }
+            | Fault::LostDisk { node, .. }
             | Fault::ShutDown { node, .. }
             | Fault::FullDisk { node, .. }
             | Fault::BrokenDisk { node, .. } => Some(*node),
@@ -171,6 +179,7 @@ impl Fault {
         Some(match *self {
             Fault::Kill { node, back_ms } => ("kills", node, back_ms),
             Fault::PowerCut { node, back_ms } => ("power cuts", node, back_ms),
+            Fault::LostDisk { node, back_ms } => ("lost disks", node, back_ms),
             Fault::ShutDown { node, back_ms } => ("clean stops", node, back_ms),
             Fault::Pause { node, lasts_ms } => ("pauses", node, lasts_ms),
             Fault::Cut { from, lasts_ms, .. } => ("cut links", from, lasts_ms),
@@ -189,6 +198,7 @@ impl Fault {
         match self {
             Fault::Kill { node, .. }
             | Fault::PowerCut { node, .. }
+            | Fault::LostDisk { node, .. }
             | Fault::ShutDown { node, .. }
             | Fault::Pause { node, .. }
             | Fault::Clock { node, .. }
@@ -223,6 +233,9 @@ impl fmt::Display for Fault {
             Fault::Kill { node, back_ms } => write!(f, "{} is killed, and restarts after {back_ms} ms", name(node)),
             Fault::PowerCut { node, back_ms } => {
                 write!(f, "{} loses power and unflushed data, and restarts after {back_ms} ms", name(node))
+            }
+            Fault::LostDisk { node, back_ms } => {
+                write!(f, "{} loses the logs of its partitions, and restarts after {back_ms} ms", name(node))
             }
             Fault::ShutDown { node, back_ms } => {
                 write!(f, "{} is shut down, and restarts {back_ms} ms later", name(node))

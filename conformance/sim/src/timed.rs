@@ -6,6 +6,7 @@
 
 mod brokers;
 mod cleaner;
+mod commits;
 mod consumers;
 mod controllers;
 mod coordinators;
@@ -15,6 +16,7 @@ mod disks;
 mod groups;
 mod limits;
 mod logins;
+mod lost_logs;
 mod memory;
 mod observers;
 mod producers;
@@ -148,6 +150,10 @@ scenarios! {
     "replica-returns": remove_withheld_tombstone with cleaner::SETTINGS,
     "cleaners-and-faults": compact_through_faults with cleaner::SETTINGS,
     "damaged-directory": damage_directory,
+    "log-missing": delete_log_of_stopped_broker,
+    "broker-unregistered": unregister_eligible_broker,
+    "failed-commit-counts": commit_with_too_few_replicas,
+    "uncommitted-lookup": hide_uncommitted_record,
     "topic-created-again": create_topic_again with [("replica.high.watermark.checkpoint.interval.ms", "600000")],
     "producer-outlives-topic": outlive_topic,
     "first-batch-refused": refuse_first_batches,

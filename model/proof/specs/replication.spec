@@ -3,7 +3,8 @@
 # The controller writes a new version of the partition for each change of its leader, ISR, ELR, replicas or
 # min.insync.replicas. Brokers learn of these versions at their own pace, so several of them may lead at once, each in
 # its own epoch. Every message may be lost or delayed, and every message but a refusal may be repeated. A crash may lose
-# any part of the end of a log. A broker deletes its log when it applies a version in which it is not a replica.
+# any part of the end of a log, and a lost disk all of it. A broker deletes its log when it applies a version in which it
+# is not a replica.
 #
 # The specification allows more than the model. There is no fencing: the controller may remove a follower from the ISR,
 # or depose a leader, at any time. Offsets may have gaps, and any follower may receive any response. The controller
@@ -105,9 +106,9 @@ message refused(Version)
 
 state acknowledged(Record)
 state consumed(Record)
-# Whether a broker has lost records in a crash, and has not registered since.
+# Whether a broker has lost records in a crash or with its disk, and has not registered since.
 state lossy(Broker)
-# Whether the last known leader has registered after such a crash.
+# Whether the last known leader has registered after such a loss.
 state last_leader_lossy
 
 # The log of each epoch's leader, which only grows.
@@ -395,6 +396,22 @@ action stop(b, e, c, h) {
     do go_down(b, c, h)
 }
 
+# A broker that has gone down loses its whole log: with its disk, with a failed directory, or because it is deleted.
+action lose_log(b) {
+    require not is_registered(b)
+    if end(b) != 0 {
+        lossy(b) := true
+        whole_since(b) := incarnation(b)
+    }
+    if rule registration.all-logs {
+        clean(b) := false
+    }
+    has(b, r) := false
+    end(b) := 0
+    last_epoch(b) := 0
+    high_watermark(b) := 0
+}
+
 # A broker learns of version v, from the metadata log or from a response to AlterPartition.
 action apply(b, v, is_response) {
     let e = if leads(b) then epoch_of(b) else 0
@@ -661,7 +678,7 @@ lemma logs {
         and forall r: has(l, r) and epoch(r) < epoch_of(l) -> offset(r) <= epoch_start(l)
     # A fetch names a prefix of a leader's log, and comes from a broker that has reached the fetch's epoch.
     invariant fetches: forall fetch(f, c, e, n, e2): n <= length(e2) and e2 <= e
-        and has_reached(f, e) and c <= incarnation(f)
+        and has_reached(f, e) and c <= registered(f)
     # The prefix that a valid fetch names is a prefix of the current leader's log.
     invariant valid_fetches: forall parked(e, n, e2): agree(e, e2, n)
     # The records of a response continue that prefix without a gap.
@@ -676,11 +693,11 @@ lemma logs {
 # A leader waits for a follower for as long as the controller may add that follower to the ISR.
 lemma expansions {
     # A leader knows offsets only from fetches in its own epoch.
-    invariant fetch_offsets: forall l, f: fetched_by(l, f) <= incarnation(f) and if fetched(l, f)
+    invariant fetch_offsets: forall l, f: fetched_by(l, f) <= registered(f) and if fetched(l, f)
         then leads(l) and fetch_offset(l, f) <= end(l) and has_reached(f, epoch_of(l)) else fetch_offset(l, f) = 0
     # Requests and refusals concern versions that exist. The follower has reached that epoch.
     invariant requests: (forall refused(v): v <= now)
-        and forall expand(v, f, c): v <= now and v != 0 and has_reached(f, leader_epoch(v)) and c <= incarnation(f)
+        and forall expand(v, f, c): v <= now and v != 0 and has_reached(f, leader_epoch(v)) and c <= registered(f)
     # At most one request can still be accepted, and none after a refusal.
     invariant one_request: forall expand(v, f, c): v = now
         -> not refused(v) and forall expand(v2, f2, c2): v2 = now -> f2 = f and c2 = c
@@ -772,10 +789,13 @@ lemma completeness(r, e) {
 
 # A record that is acknowledged with acks=all is at its offset on every later leader.
 theorem durability {
-    assumes "Crashes may lose any unflushed records, on any number of brokers, except on the last replica standing."
+    assumes "Crashes may lose any unflushed records, and a lost disk all records. With eligible leader replicas, the"
+            "brokers that crash or lose a disk before the ISR is large enough again must together be fewer than"
+            "min.insync.replicas. More are allowed, unless the last replica standing loses records."
+    assumes "The last replica standing keeps its records."
             "Without eligible leader replicas, that is the only member of the ISR. With them, it is a last known leader"
             "that is elected because ISR and ELR are empty. They are empty only after every member of the last ISR"
-            "with min.insync.replicas members has restarted uncleanly, or was removed by cancelling a reassignment."
+            "with min.insync.replicas members has crashed, lost its log, or was removed by a cancelled reassignment."
             "Each ISR is measured by the value in effect at its time, which is at most the number of replicas."
     assumes "There are no unclean elections."
     assumes "A fetch response has the records that the leader's log had when the leader responded."
@@ -794,6 +814,9 @@ theorem durability {
     # reassignment removes it while other replicas are out of sync.
     invariant eligible_remain: elr_enabled and now != 0 -> at_least(last_full_isr, last_full_min_isr)
         and forall b: b in last_full_isr -> isr(now, b) or elr(b) or dropped(b)
+    # That ISR had min.insync.replicas members. If one of them is spared, it is eligible and has every acknowledged record.
+    corollary one_survivor_suffices: elr_enabled and now != 0 -> forall b, r:
+        b in last_full_isr and not dropped(b) and not lossy(b) and acknowledged(r) -> (isr(now, b) or elr(b)) and has(b, r)
 }
 
 # Replicas agree below their high watermarks, so consumers read one history.

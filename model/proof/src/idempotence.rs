@@ -5,7 +5,7 @@
 //! still in flight.
 
 use bellwether_model::replication::producers::WINDOW;
-use bellwether_model::replication::scopes::BASE;
+use bellwether_model::replication::scopes::WITHOUT_ELR;
 use bellwether_model::replication::{Action, Batch, Bound, BrokerId, Log, Offset, Packed, PackedLog, mutants, scopes};
 use bellwether_trace::ErrorCode;
 
@@ -22,7 +22,7 @@ names!(Names {
     actions: send_batch, read, append, find_duplicate, refuse, acknowledge, lead, commit, copy, truncate;
 });
 
-const RETRY: Bound = Bound { brokers: 2, records: 2, idempotent: true, in_flight: 2, resends: 1, ..BASE };
+const RETRY: Bound = Bound { brokers: 2, records: 2, idempotent: true, in_flight: 2, resends: 1, ..WITHOUT_ELR };
 
 /// Bounds that are searched in every scope, without the reduction, because the scopes have few idempotent producers.
 const UNREDUCED: [Bound; 5] = [

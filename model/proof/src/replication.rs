@@ -8,7 +8,7 @@ mod map;
 
 use bellwether_model::bound::line;
 use bellwether_model::engine::{Explore, Pace, Reduction};
-use bellwether_model::replication::scopes::BASE;
+use bellwether_model::replication::scopes::WITHOUT_ELR;
 use bellwether_model::replication::{
     Action, Bound, Log, Offset, Packed, PackedLog, Record, Replication, Rules, mutants, scopes,
 };
@@ -26,7 +26,7 @@ names!(Names {
         end, last_epoch, high_watermark, epoch_start, fetched, fetch_offset, fetched_by, expanding, joining, fetch,
         parked, records, diverging, expand, accepted, refused, acknowledged, consumed, lossy, last_leader_lossy;
     actions: create, shrink, depose, elect, elect_eligible, elect_last_known, accept_expansion, refuse_expansion,
-        add_replicas, remove_replicas, configure, register, crash, stop, apply, learn_registration, produce, send_fetch,
+        add_replicas, remove_replicas, configure, register, crash, stop, lose_log, apply, learn_registration, produce, send_fetch,
         accept_fetch, reject_fetch, respond, append, truncate, propose_expansion, learn_refusal, commit, acknowledge,
         read, delete;
 });
@@ -34,12 +34,12 @@ names!(Names {
 /// Bounds that are searched in every scope, without the reduction.
 const UNREDUCED: [Bound; 5] = [
     // These cover the states between the reduction's moves.
-    Bound { elr: true, brokers: 2, crashes: 1, lossy: 1, shrinks: 1, ..BASE },
-    Bound { brokers: 2, records: 2, elections: 2, ..BASE },
-    Bound { elections: 1, shrinks: 1, ..BASE },
+    Bound { elr: true, brokers: 2, crashes: 1, lossy: 1, shrinks: 1, ..WITHOUT_ELR },
+    Bound { brokers: 2, records: 2, elections: 2, ..WITHOUT_ELR },
+    Bound { elections: 1, shrinks: 1, ..WITHOUT_ELR },
     // A removed replica returns; a reassignment is cancelled after its new replica has joined the ISR.
-    Bound { brokers: 2, min_isr: 1, reassigns: 2, ..BASE },
-    Bound { elr: true, brokers: 2, spares: 1, shrinks: 1, reassigns: 2, records: 0, ..BASE },
+    Bound { brokers: 2, min_isr: 1, reassigns: 2, ..WITHOUT_ELR },
+    Bound { elr: true, brokers: 2, spares: 1, shrinks: 1, reassigns: 2, records: 0, ..WITHOUT_ELR },
 ];
 
 pub fn ties(spec: &Spec, models: Models) -> Ties {
@@ -116,7 +116,7 @@ impl Tie for ReplicationTie {
 
     fn capacity(&self, sort: &str) -> usize {
         let bound = &self.model.bound;
-        let restarts = bound.crashes + bound.stops + bound.shutdowns;
+        let restarts = bound.most_restarts();
         let records = bound.records + bound.resends * bound.batch;
         let removals = restarts + bound.fences + bound.shrinks + bound.elections + bound.reassigns;
         (match sort {

@@ -18,11 +18,12 @@ use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
 /// The harms that clients notice, the worst first. Each comes with the wording of the guarantee that it contradicts.
-pub const GUARANTEES: [(Invariant, &str); 15] = [
+pub const GUARANTEES: [(Invariant, &str); 16] = [
     (Invariant::AckedAllIsDurable, "that a record acknowledged with acks=all survives"),
     (Invariant::AckedOneIsLost, "that a record acknowledged with acks=1 survives"),
     (Invariant::ConsistentRead, "that what a consumer has read stays the same"),
     (Invariant::LeaderCompleteness, "that the leader has every committed record"),
+    (Invariant::ConsumerSkipsNothing, "that a consumer skips no record when it resumes"),
     (Invariant::RecordSkipped, "that every record is processed"),
     (Invariant::TxnExactlyOnce, "that every input has exactly one output"),
     (Invariant::EosOneOutput, "that every input of a group has exactly one output"),
@@ -45,8 +46,9 @@ pub(super) fn severity_rank(invariant: Invariant) -> usize {
 pub fn when_not_guaranteed(invariant: Invariant) -> Option<&'static str> {
     Some(match invariant {
         Invariant::AckedAllIsDurable | Invariant::ConsistentRead | Invariant::LeaderCompleteness => {
-            "after an unclean election or lost disk writes"
+            "after an unclean election, or lost disks or disk writes"
         }
+        Invariant::ConsumerSkipsNothing => "if records below its committed offset were lost",
         Invariant::AckedOneIsLost => "if the leader changes or crashes",
         Invariant::RecordSkipped => "if a consumer commits first, and stops before it has processed the record",
         Invariant::TxnExactlyOnce => {
@@ -226,7 +228,12 @@ fn own<M: Harms>(asked: &Asked<M, Watch<M>>, state: &M::State, nth: usize) -> bo
 /// Whether a state shows the harm with index `I` in the registry. The index is a constant, so the compiler removes the
 /// code for all other invariants from each copy.
 fn is_harmed<M: Harms, const I: usize>(Asked { model, .. }: &Asked<M, Watch<M>>, state: &M::State) -> bool {
-    let invariant = Invariant::ALL[I];
+    shows_harm(model, Invariant::ALL[I], state)
+}
+
+/// Whether an `always` invariant is false in a state where it is not guaranteed, or the state is a witness of another.
+#[inline(always)]
+pub(super) fn shows_harm<M: Harms>(model: &M, invariant: Invariant, state: &M::State) -> bool {
     match invariant.kind() {
         Kind::Always => model.gives_up(invariant, state) && !model.holds(invariant, state),
         _ => model.holds(invariant, state),

@@ -71,6 +71,8 @@ pub struct Coverage {
     pub actions: BTreeMap<&'static str, u64>,
     /// Whether each `sometimes` invariant was reached.
     pub possibilities: BTreeMap<&'static str, bool>,
+    /// What went wrong on some path without a violation, because the path's settings and faults allow it.
+    pub not_guaranteed: BTreeSet<Invariant>,
 }
 
 /// The simulation of one mutant.
@@ -181,6 +183,7 @@ impl Total {
             self.coverage.steps += count;
         }
         self.coverage.invariants.extend(&walked.checked);
+        self.coverage.not_guaranteed.extend(&walked.not_guaranteed);
         self.coverage.possibilities.extend(walked.reached.iter().map(|reached| (reached.id(), true)));
         self.largest.0.iter_mut().zip(&batch.bound.0).for_each(|(largest, value)| *largest = *value.max(largest));
     }

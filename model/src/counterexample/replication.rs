@@ -84,9 +84,9 @@ impl Show for Replication {
 
     fn is_fault(&self, before: &Packed, action: &Action, after: &Packed) -> bool {
         let used = |Packed { used, .. }: &Packed| {
-            let of_brokers = used.crashes + used.stops + used.shutdowns + used.fences + used.shrinks;
-            let of_operators = used.elections + used.reassigns + used.configures;
-            of_brokers + of_operators + used.resends + used.beats + used.copies
+            let of_brokers = used.unclean_stops() + used.stops + used.shutdowns + used.fences + used.shrinks;
+            let of_operators = used.elections + used.reassigns + used.configures + used.unregisters;
+            of_brokers + of_operators + used.resends + used.resumes + used.beats + used.copies
         };
         used(after) > used(before)
             || matches!(action, Action::Receive { nth: 1.., .. } | Action::Fetched { nth: 1.., .. })
@@ -133,6 +133,10 @@ impl Show for Replication {
             Invariant::AckedAllIsReplicated | Invariant::CommittedIsReplicated => {
                 let (record, least) = (now.replicas.iter().find_map(lacked)?, state.used.min_isr);
                 Some(format!("Fewer replicas than min.insync.replicas={least} have {record}."))
+            }
+            Invariant::ConsumerSkipsNothing => {
+                let start = state.consumer.as_ref()?.log.end();
+                Some(format!("The consumer reads from offset {start}, past a record that no consumer has read."))
             }
             Invariant::ProducerNoDuplicate | Invariant::ProducerDuplicates => {
                 let id = state.ids().find(|id| !no_duplicate(log(*id)))?;

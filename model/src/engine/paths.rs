@@ -104,8 +104,13 @@ impl<'a, M: Simulated> Walker<'a, M> {
     }
 
     /// Follows one path from `start`. Returns each new failure, with all steps up to there. The path goes
-    /// on after a violation, because a worse one often follows.
-    pub(crate) fn walk(&mut self, start: &Start<M>, random: Random) -> Vec<(Failure, Vec<usize>)> {
+    /// on after a violation, because a worse one often follows. `visit` sees each state before the recovery.
+    pub(crate) fn walk(
+        &mut self,
+        start: &Start<M>,
+        random: Random,
+        visit: &mut dyn FnMut(&M::State),
+    ) -> Vec<(Failure, Vec<usize>)> {
         let model = self.model;
         let mut schedule = Schedule::new(random);
         let mut choices = start.choices.clone();
@@ -123,6 +128,7 @@ impl<'a, M: Simulated> Walker<'a, M> {
             let Some(choice) = self.step(&schedule, &state, &mut next) else { break };
             std::mem::swap(&mut state, &mut next);
             choices.push(choice);
+            visit(&state);
             self.unreached.retain(|possibility| !(possibility.condition)(model, &state));
             let violated = holding.extract_if(.., |(_, condition)| !condition(model, &state));
             failures.extend(violated.map(|(name, _)| (Failure::Property(name), choices.clone())));

@@ -130,7 +130,8 @@ impl Model for ExactlyOnce {
 }
 
 fn condition<const I: usize>(model: &ExactlyOnce, state: &State) -> bool {
-    model.holds(Invariant::ALL[I], state) || model.gives_up(Invariant::ALL[I], state)
+    let may_waive = model.groups.config.rules.waives_invariants();
+    model.holds(Invariant::ALL[I], state) || may_waive && model.gives_up(Invariant::ALL[I], state)
 }
 
 /// Stateright needs a plain function for each property.

@@ -182,7 +182,8 @@ impl Model for Groups {
 }
 
 fn condition<const I: usize>(model: &Groups, state: &State) -> bool {
-    model.gives_up(Invariant::ALL[I], state) || model.holds(Invariant::ALL[I], state)
+    let is_waived = model.config.rules.waives_invariants() && model.gives_up(Invariant::ALL[I], state);
+    is_waived || model.holds(Invariant::ALL[I], state)
 }
 
 /// Stateright needs a plain function for each property.

@@ -163,7 +163,9 @@ impl Model for Quorum {
 
 fn condition<const I: usize>(model: &Quorum, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
-    holds(invariant, state, model) || invariant.kind() != Kind::Sometimes && !is_guaranteed(invariant, state, model)
+    // The quorum keeps no history during recovery, so its invariants cannot be evaluated in those states.
+    let may_waive = invariant.kind() != Kind::Sometimes && (model.rules.waives_invariants() || state.calm);
+    holds(invariant, state, model) || may_waive && !is_guaranteed(invariant, state, model)
 }
 
 /// Stateright needs a plain function for each property.

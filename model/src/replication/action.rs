@@ -2,6 +2,7 @@
 
 use bellwether_trace::{ErrorCode, Rule};
 
+use super::bounds::MAX_BROKERS;
 use super::log::Offset;
 use super::producers::Batch;
 use super::state::{BrokerId, BrokerSet};
@@ -39,6 +40,45 @@ impl Acks {
     }
 }
 
+/// How a broker comes to lose its whole log.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum LogLoss {
+    /// Its disk is replaced, or was never persistent. The broker is down until it starts with the empty disk.
+    EmptyDisk,
+    /// The log's directory fails while the broker runs. The broker later stops cleanly, and starts without that
+    /// directory. For this partition, it is down from the failure on.
+    FailedDirectory,
+    /// The log's folder is deleted while the broker is down. The rest of its directory stays.
+    MissingLog,
+}
+
+/// The log end offset of each broker of a rack, after the rack has lost power.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Kept([u8; MAX_BROKERS]);
+
+impl Kept {
+    /// The log end offset of one broker.
+    pub fn of(self, broker: BrokerId) -> Offset {
+        self.0.get(usize::from(broker)).map_or(0, |end| (*end).into())
+    }
+
+    pub(super) fn with(mut self, broker: BrokerId, end: Offset) -> Kept {
+        self.0[usize::from(broker)] = end as u8;
+        self
+    }
+}
+
+/// auto.offset.reset: what a consumer does if its committed offset is not valid.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum OffsetReset {
+    /// It reads from the start of the log.
+    Earliest,
+    /// It reads from the high watermark.
+    Latest,
+    /// It fails, and reads nothing.
+    None,
+}
+
 /// An atomic step. If the step involves a free choice, such as which leader or how many records, that choice is a
 /// field. Everything else follows from the state.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -55,6 +95,14 @@ pub enum Action {
     },
     /// The controller ends the broker's session.
     Fence {
+        /// The broker.
+        broker: BrokerId,
+        /// The new leader if the broker led; None if there is no candidate.
+        leader: Option<BrokerId>,
+    },
+    /// An operator unregisters the broker, which ends its session. It stays a replica, and may stay in the ELR. If it
+    /// is running, it cannot return before it has restarted.
+    Unregister {
         /// The broker.
         broker: BrokerId,
         /// The new leader if the broker led; None if there is no candidate.
@@ -126,6 +174,20 @@ pub enum Action {
         broker: BrokerId,
         /// The high watermark in its checkpoint after the restart.
         high_watermark: Offset,
+    },
+    /// The broker loses its whole log.
+    LoseLog {
+        /// The broker.
+        broker: BrokerId,
+        /// How that happens.
+        cause: LogLoss,
+    },
+    /// A rack loses power, so all its running brokers crash.
+    CutPower {
+        /// These brokers.
+        rack: BrokerSet,
+        /// What each of them keeps.
+        kept: Kept,
     },
     /// The broker restarts with what it has kept.
     Restart {
@@ -206,6 +268,13 @@ pub enum Action {
         /// The leader.
         broker: BrokerId,
     },
+    /// A new consumer takes over, and starts from an offset that its predecessor has committed.
+    Resume {
+        /// The leader.
+        broker: BrokerId,
+        /// The committed offset.
+        offset: Offset,
+    },
     /// The follower sends a fetch. Its earlier fetch to the same leader is lost, or arrives late.
     Fetch {
         /// The follower.
@@ -262,7 +331,7 @@ pub enum Action {
 impl Action {
     /// The names of all actions: the names of their trace events; `crash` and `stop`, which appear in a trace as the
     /// next `start`; and those in [`Action::UNTRACED`].
-    pub const NAMES: [&str; 27] = [
+    pub const NAMES: [&str; 33] = [
         "register",
         "fence",
         "unfence",
@@ -290,11 +359,18 @@ impl Action {
         "out-of-order",
         "validate",
         "delete",
+        "empty-disk",
+        "fail-directory",
+        "delete-log",
+        "cut-power",
+        "unregister",
+        "resume",
     ];
 
-    /// The actions that appear in no trace, or that the oracle checks outside the model: a client's own steps, and
-    /// deletions.
-    pub const UNTRACED: [&str; 2] = ["validate", "delete"];
+    /// The actions that the coverage of a trace leaves out. A trace lacks a client's own steps, and the oracle checks
+    /// deletions outside the model. Lost logs and outages look like crashes. For `unregister`, the `fence` before it counts.
+    pub const UNTRACED: [&str; 8] =
+        ["validate", "resume", "delete", "empty-disk", "fail-directory", "delete-log", "cut-power", "unregister"];
 
     /// The index of its name in [`Action::NAMES`].
     pub fn kind(&self) -> usize {
@@ -326,6 +402,12 @@ impl Action {
             Action::OutOfOrder { .. } => 24,
             Action::Validate { .. } => 25,
             Action::Delete { .. } => 26,
+            Action::LoseLog { cause: LogLoss::EmptyDisk, .. } => 27,
+            Action::LoseLog { cause: LogLoss::FailedDirectory, .. } => 28,
+            Action::LoseLog { cause: LogLoss::MissingLog, .. } => 29,
+            Action::CutPower { .. } => 30,
+            Action::Unregister { .. } => 31,
+            Action::Resume { .. } => 32,
         }
     }
 
@@ -372,6 +454,16 @@ pub struct Budget {
     pub orphans: u32,
     /// Number of AlterPartition requests that arrive twice.
     pub copies: u32,
+    /// Number of brokers that return with an empty disk.
+    pub empty_disks: u32,
+    /// Number of log directories that fail.
+    pub failed_dirs: u32,
+    /// Number of logs that are deleted while their broker is down.
+    pub missing_logs: u32,
+    /// Number of times that a broker is unregistered.
+    pub unregisters: u32,
+    /// Number of consumers that resume from a committed offset.
+    pub resumes: u32,
 }
 
 impl Budget {
@@ -394,6 +486,11 @@ impl Budget {
         beats: u32::MAX,
         orphans: 0,
         copies: 0,
+        empty_disks: u32::MAX,
+        failed_dirs: u32::MAX,
+        missing_logs: u32::MAX,
+        unregisters: u32::MAX,
+        resumes: u32::MAX,
     };
 }
 
@@ -438,6 +535,14 @@ pub struct Config {
     /// if requests can arrive twice, because nothing depends on it otherwise. A trace says for each rejection whether
     /// the epoch changed.
     pub refused_epochs: bool,
+    /// Whether brokers flush each batch (flush.messages=1).
+    pub flushes: bool,
+    /// The number of racks, of which one may lose power. 0 if none may.
+    pub racks: u32,
+    /// Whether a consumer validates its committed offset by the leader epoch that was committed with it (KIP-320).
+    pub commits_epoch: bool,
+    /// What a consumer does if its committed offset is not valid.
+    pub offset_reset: OffsetReset,
     /// Which of the producers' records the state remembers.
     pub noted: Noted,
     /// The enabled rules.
@@ -460,6 +565,10 @@ impl Config {
             late_reads: false,
             answers_orphans: true,
             refused_epochs: false,
+            flushes: false,
+            racks: 0,
+            commits_epoch: true,
+            offset_reset: OffsetReset::Earliest,
             noted,
             rules: Rules::ALL,
             budget: Budget::UNLIMITED,

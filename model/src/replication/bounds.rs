@@ -3,7 +3,7 @@
 
 use bellwether_trace::{Invariant, Kind};
 
-use super::action::{Acks, Budget, Config, Noted, Rules};
+use super::action::{Acks, Budget, Config, Noted, OffsetReset, Rules};
 use super::log::PackedLog;
 use super::producers::WINDOW;
 use crate::bound::declare_bound;
@@ -37,6 +37,20 @@ declare_bound! {
     "crashes" crashes: u32 = 0, "brokers that crash, and restart", fault("crashes");
     "lossy" lossy: u32 = 0, "how many of the crashes may lose unflushed records",
         fault("lost disk writes"), needs("crashes");
+    /// A crash then loses at most the batch that a leader is still flushing.
+    "flush" flush: bool = false, "brokers flush each batch",
+        settings(&["flush.messages", "log.flush.interval.messages"]), on_off(&["1"], &["9223372036854775807"]);
+    "empty-disks" empty_disks: u32 = 0, "brokers that return with an empty disk", fault("empty disks");
+    /// If the directory is replaced instead, that is an empty disk. If it returns with its records, that is a crash.
+    "failed-dirs" failed_dirs: u32 = 0, "log directories that fail, and are left out at the broker's next start",
+        fault("failed log directories");
+    "missing-logs" missing_logs: u32 = 0, "logs that are deleted while their broker is stopped",
+        fault("missing logs"), needs("stops");
+    "unregisters" unregisters: u32 = 0, "brokers that an operator unregisters, and that return",
+        fault("unregistered brokers");
+    "racks" racks: u32 = 0, "racks over which the brokers are spread evenly", needs("rack-outage");
+    /// Each of its running brokers crashes, and may lose unflushed records. `crashes` and `lossy` do not count them.
+    "rack-outage" rack_outage: bool = false, "one rack loses power", fault("a rack without power"), needs("racks");
     "stops" stops: u32 = 0, "brokers that stop cleanly without handing over their partitions", fault("clean stops");
     "fences" fences: u32 = 0, "running brokers whose session with the controller expires", fault("expired sessions");
     "shrinks" shrinks: u32 = 0, "followers that a leader drops from the ISR", fault("slow followers");
@@ -62,6 +76,15 @@ declare_bound! {
     "flights" flights: u32 = 1, "fetches that a follower may have in flight, each to another leader";
     "loss" loss: bool = false, "fetches and their responses may be lost", fault("lost fetches");
     "consumers" consumers: u32 = 0, "consumers whose position is tracked: 0 or 1";
+    "reset-latest" reset_latest: bool = false, "a consumer whose offset is out of range reads from the end, not the start",
+        settings(&["auto.offset.reset"]), on_off(&["latest"], &["earliest", "none"]), needs("no-commit-epoch");
+    "reset-none" reset_none: bool = false, "a consumer whose committed offset is not valid fails",
+        settings(&["auto.offset.reset"]), on_off(&["none"], &["earliest", "latest"]), needs("resumes");
+    /// librdkafka 2.16 does not check it, even if the commit has one.
+    "no-commit-epoch" no_commit_epoch: bool = false, "a consumer resumes without checking its commit's leader epoch",
+        needs("resumes");
+    "resumes" resumes: u32 = 0, "consumers that take over from a committed offset",
+        fault("consumers that resume"), needs("consumers");
     "follower-reads" follower_reads: bool = false, "consumers may read from followers (KIP-392)";
     "stale" stale: u32 = 0, "fetches, or responses, that arrive after the follower has sent a newer one",
         fault("late fetches");
@@ -107,6 +130,10 @@ impl Bound {
             late_reads: self.late_reads,
             answers_orphans: self.orphans > 0,
             refused_epochs: self.copies > 0,
+            flushes: self.flush,
+            racks: if self.rack_outage { self.racks } else { 0 },
+            commits_epoch: !self.no_commit_epoch,
+            offset_reset: self.offset_reset(),
             noted: Noted::Acknowledged,
             rules: Rules::ALL,
             budget: Budget {
@@ -127,19 +154,41 @@ impl Bound {
                 beats: self.beats,
                 orphans: self.orphans,
                 copies: self.copies,
+                empty_disks: self.empty_disks,
+                failed_dirs: self.failed_dirs,
+                missing_logs: self.missing_logs,
+                unregisters: self.unregisters,
+                resumes: self.resumes,
             },
         }
+    }
+
+    fn offset_reset(&self) -> OffsetReset {
+        if self.reset_none {
+            OffsetReset::None
+        } else if self.reset_latest {
+            OffsetReset::Latest
+        } else {
+            OffsetReset::Earliest
+        }
+    }
+
+    /// How often a broker can go down, or lose its log while it is down.
+    pub fn most_restarts(&self) -> u32 {
+        let powered_off = if self.rack_outage { (self.brokers + self.spares).div_ceil(self.racks.max(1)) } else { 0 };
+        let lost_logs = self.empty_disks + self.failed_dirs + self.missing_logs;
+        self.crashes + self.stops + self.shutdowns + self.unregisters + lost_logs + powered_off
     }
 
     /// Checks that every state within the bound fits its packed form.
     ///
     /// Every election starts a leader epoch, so the check needs the largest possible number of elections. It counts one
     /// for each requested election, and two for each expired session. A reassignment counts two: when it is requested,
-    /// and when it completes. A crash or a clean shutdown counts three: when the controller fences, registers and
+    /// and when it completes. A restart counts three: when the controller fences, registers and
     /// unfences the broker. A controlled shutdown counts one more than that.
     pub fn check(&self) -> Result<(), String> {
-        let epochs =
-            self.elections + 2 * (self.fences + self.reassigns) + 3 * (self.crashes + self.stops) + 4 * self.shutdowns;
+        let epochs = self.elections + 2 * (self.fences + self.reassigns) + 3 * self.most_restarts() + self.shutdowns;
+        let rare = [self.empty_disks, self.failed_dirs, self.missing_logs, self.unregisters, self.resumes];
         let small = [self.crashes, self.fences, self.shrinks, self.elections, self.retries, self.lossy];
         if self.brokers == 0 || (self.brokers + self.spares) as usize > MAX_BROKERS {
             Err(format!("brokers: at least 1, and at most {MAX_BROKERS} including spares"))
@@ -166,9 +215,17 @@ impl Bound {
             Err("consumers: at most 1; consumers and follower-reads require reads".to_owned())
         } else if [self.stale, self.beats, self.orphans, self.copies].iter().any(|n| *n > 3) {
             Err("stale, beats, orphans, copies: at most 3".to_owned())
+        } else if rare.iter().any(|n| *n > 3) {
+            Err("empty-disks, failed-dirs, missing-logs, unregisters, resumes: at most 3".to_owned())
+        } else if self.racks > self.brokers + self.spares || self.rack_outage && self.racks == 0 {
+            Err("racks: at most one for each broker, and rack-outage requires at least 1".to_owned())
+        } else if self.resumes > 0 && self.consumers == 0 {
+            Err("resumes: requires consumers=1".to_owned())
+        } else if self.reset_latest && self.reset_none {
+            Err("reset-latest and reset-none exclude each other".to_owned())
         } else if small.iter().any(|n| *n > 15) || epochs >= PackedLog::EPOCHS {
             Err(format!(
-                "elections + 2 (fences + reassigns) + 3 (crashes + stops) + 4 shutdowns may reach {epochs} leader epochs, more than the {} that fit",
+                "elections + 2 (fences + reassigns) + 3 (crashes, stops and other restarts) + 4 shutdowns may reach {epochs} leader epochs, more than the {} that fit",
                 PackedLog::EPOCHS - 1
             ))
         } else {
@@ -189,7 +246,9 @@ impl Bound {
             | Invariant::ProducerInOrder
             | Invariant::ProducerJudgedByLog
             | Invariant::ProducerKeepsFirst => self.idempotent,
+            Invariant::ConsumerSkipsNothing => self.resumes > 0,
             _ if i.kind() == Kind::Always => true,
+            Invariant::LastReplicaStanding if self.flush => false,
             Invariant::AckedOneIsLost => self.records > 0 && self.acks1 && changes,
             // With eligible leader replicas, a loss takes min.insync.replicas crashes, and all other replicas must have
             // left the ISR.

@@ -35,7 +35,7 @@ fn broker<L: Log>(to: &mut Broker<L>, from: &Broker<L>) {
         };
     }
     copy! {
-        alive lossy clean incarnation applied high_watermark isr partition_epoch pending alter
+        alive lossy clean unregistered incarnation applied high_watermark isr partition_epoch pending alter
         beats_on epoch_start remote in_step;
         log remembered;
         copies waiting fetches stale

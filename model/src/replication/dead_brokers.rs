@@ -1,10 +1,7 @@
 //! Recovery while brokers stay down: when a partition must go on without them, and what it must reach.
 
-use super::{BrokerSet, Log as _, Packed, Replication};
-
-fn down(state: &Packed) -> BrokerSet {
-    state.ids().filter(|id| !state.brokers[usize::from(*id)].alive).collect()
-}
+use super::disk_faults::down;
+use super::{Log as _, Packed, Replication};
 
 impl Replication {
     /// Whether writes must resume even if the brokers that are down never restart.
@@ -17,7 +14,8 @@ impl Replication {
         let last_resort = now.last_known_leader.filter(|_| now.isr.is_empty() && now.elr.is_empty());
         let candidates =
             if now.unclean { running } else { now.isr.union(now.elr).union(last_resort.into_iter().collect()) };
-        let faults = used.crashes + used.stops + used.shutdowns + used.fences + used.shrinks + used.reassigns;
+        let stops = used.unclean_stops() + used.stops + used.shutdowns + used.unregisters;
+        let faults = stops + used.fences + used.shrinks + used.reassigns;
         running.len() >= now.min_isr() && (faults < self.bound.brokers || !running.both(candidates).is_empty())
     }
 

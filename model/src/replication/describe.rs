@@ -2,7 +2,7 @@
 
 use bellwether_trace::{ErrorCode, FetchEffect, FetchResult};
 
-use super::action::{Action, Config};
+use super::action::{Action, Config, LogLoss};
 use super::log::Log;
 use super::producers::Batch;
 use super::state::{Alter, AlterStatus, BrokerId, FetchResponse, MetaEntry, Phase, State};
@@ -29,6 +29,9 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
             format!("controller: registers broker {broker} again{clean}, fenced{}", changes(before, after))
         }
         Action::Fence { broker, .. } => format!("controller: fences broker {broker}{}", changes(before, after)),
+        Action::Unregister { broker, .. } => {
+            format!("operator → controller: unregister broker {broker}{}", changes(before, after))
+        }
         Action::Unfence { broker } => {
             let late = late_heartbeat(before, after);
             format!("controller: unfences broker {broker}{late}{}", changes(before, after))
@@ -67,6 +70,20 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
         }
         Action::Crash { broker, .. } => format!("broker {broker}: stops, and keeps its log"),
         Action::Stop { broker, .. } => format!("broker {broker}: stops cleanly"),
+        Action::LoseLog { broker, cause } => match cause {
+            LogLoss::EmptyDisk => format!("broker {broker}: loses its disk, and gets an empty one"),
+            LogLoss::FailedDirectory => {
+                format!("broker {broker}: the directory of its log fails, and it stops cleanly without that directory")
+            }
+            LogLoss::MissingLog => format!("broker {broker}: its log is deleted while it is down"),
+        },
+        Action::CutPower { rack, kept } => {
+            let outcome = |broker| match kept.of(broker) {
+                end if end < b(broker).log.end() => format!("broker {broker} loses its records from offset {end}"),
+                _ => format!("broker {broker} keeps its log"),
+            };
+            format!("operator: a rack loses power; {}", Vec::from_iter(rack.iter().map(outcome)).join(", "))
+        }
         Action::Restart { broker } => {
             let r = b(broker);
             format!("broker {broker}: starts, log end {}, high watermark {}", r.log.end(), r.high_watermark)
@@ -119,6 +136,12 @@ pub fn describe<L: Log>(before: &State<L>, action: &Action, after: &State<L>, co
                 }
                 None => format!("{asks} Yes"),
             }
+        }
+        Action::Resume { broker, offset } => {
+            let how = if config.commits_epoch { "with" } else { "without" };
+            let start = after.consumer.as_ref().map_or(0, |c| c.log.end());
+            let reset = if start == offset { String::new() } else { format!(", and is reset to {start}") };
+            format!("consumer → broker {broker}: resumes at committed offset {offset}, {how} its leader epoch{reset}")
         }
         Action::Fetch { follower, leader } => {
             let f = b(follower);

@@ -3,7 +3,7 @@
 use super::bounds::NOTHING;
 use super::kafka::{KafkaAction, KafkaReplication, KafkaState, OwnStep};
 use super::model::healing_rank;
-use super::scopes::BASE;
+use super::scopes::WITHOUT_ELR;
 use super::{Action, Bound, Packed, Replication};
 use crate::counterexample::enabled;
 use crate::engine::Explore;
@@ -17,12 +17,13 @@ pub(crate) const ASSUMES: &[&str] = &[
     "it restarts if fewer replicas are running than min.insync.replicas, because acks=all cannot succeed without it",
     "it also restarts if there were as many faults as replicas, no running replica is left in the ISR or the ELR, and \
      unclean.leader.election.enable is false",
+    "a running broker that was unregistered is stopped",
     "each running broker ends a controlled shutdown, registers, applies metadata and is unfenced",
     "each follower fetches, and each leader raises its high watermark, answers writes and expands its ISR",
     "fetches and AlterPartition requests are handled and answered, and only finitely many fetches time out",
 ];
 
-const TWO: Bound = Bound { brokers: 2, reads: false, ..BASE };
+const TWO: Bound = Bound { brokers: 2, reads: false, ..WITHOUT_ELR };
 
 pub(crate) const BOUNDS: &[Bound] = &[
     Bound { brokers: 3, elr: true, crashes: 1, lossy: 1, ..TWO },
@@ -37,6 +38,8 @@ pub(crate) const BOUNDS: &[Bound] = &[
     Bound { min_isr: 1, shrinks: 1, fences: 1, copies: 1, ..TWO },
     Bound { fences: 1, retries: 1, loss: true, ..TWO },
     Bound { shutdowns: 1, ..TWO },
+    Bound { elr: true, failed_dirs: 1, unregisters: 1, ..TWO },
+    Bound { elr: true, racks: 1, rack_outage: true, ..TWO },
     Bound { spares: 1, reassigns: 1, ..TWO },
     Bound { min_isr: 1, records: 0, spares: 1, reassigns: 1, crashes: 1, ..TWO },
 ];

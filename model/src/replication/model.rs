@@ -11,6 +11,7 @@ use stateright::{Model, Property};
 use super::action::{Acks, Action, Config};
 use super::bounds::Bound;
 use super::describe::describe;
+use super::disk_faults::down;
 use super::log::{Log, PackedLog};
 use super::producers::{Batch, BatchOutcome, verdict};
 use super::state::{
@@ -52,7 +53,10 @@ impl Replication {
     fn usual(&self) -> pack::Usual {
         let bound = &self.bound;
         let brokers = (bound.brokers + bound.spares) as usize;
-        pack::Usual { brokers, replicas: bound.brokers, min_isr: bound.min_isr, unclean: bound.unclean }
+        let lost_logs = bound.empty_disks + bound.failed_dirs + bound.missing_logs;
+        let has_rare_counters = bound.rack_outage || lost_logs + bound.unregisters + bound.resumes > 0;
+        let Bound { brokers: replicas, min_isr, unclean, .. } = *bound;
+        pack::Usual { brokers, replicas, min_isr, unclean, has_rare_counters }
     }
 
     fn holds(&self, rule: Rule) -> bool {
@@ -70,6 +74,12 @@ impl Replication {
     ) -> SmallVec<[Option<BrokerId>; 4]> {
         let (entry, elects) = step::departed(state.controller(), broker, departure, leaves, &self.config);
         if elects { self.candidates(&entry) } else { none() }
+    }
+
+    /// The possible leaders after the controller has fenced `broker`.
+    fn after_fencing(&self, state: &Packed, broker: BrokerId) -> SmallVec<[Option<BrokerId>; 4]> {
+        let departs = self.holds(Rule::FencingLeavesIsr) && !state.controller().fenced.contains(broker);
+        if departs { self.successors(state, broker, Departure::Whole, true) } else { none() }
     }
 
     /// The possible leaders. `[None]` if nobody can lead.
@@ -99,7 +109,8 @@ impl Replication {
         }
     }
 
-    /// Requests of operators: reassignments by one replica at a time, and other values of min.insync.replicas.
+    /// Requests of operators: reassignments by one replica at a time, other values of min.insync.replicas, and
+    /// UnregisterBroker.
     fn operator_actions(&self, state: &Packed, out: &mut Vec<Action>) {
         let now = state.controller();
         let (budget, used) = (&self.config.budget, &state.used);
@@ -119,13 +130,19 @@ impl Replication {
             let values = (1..=self.bound.brokers).filter(|n| *n != now.min_isr);
             out.extend(values.map(|min_isr| Action::Configure { min_isr, unclean: now.unclean }));
         }
+        if used.unregisters < budget.unregisters {
+            for broker in state.ids().filter(|id| !state.brokers[usize::from(*id)].unregistered) {
+                let leaders = self.after_fencing(state, broker);
+                out.extend(leaders.into_iter().map(|leader| Action::Unregister { broker, leader }));
+            }
+        }
     }
 
     pub(super) fn registrations(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
-        let b = &state.brokers[usize::from(broker)];
+        let is_proven = step::proves_clean_stop(&state.brokers[usize::from(broker)], &self.config);
         // Without registration.clean-proof, a broker that crashed may also claim a clean shutdown.
-        let pretends = self.config.elr && !b.clean && !self.holds(Rule::RegistrationCleanProof);
-        for clean in [b.clean, true].into_iter().take(1 + usize::from(pretends)) {
+        let pretends = self.config.elr && !is_proven && !self.holds(Rule::RegistrationCleanProof);
+        for clean in [is_proven, true].into_iter().take(1 + usize::from(pretends)) {
             let departure = if clean { Departure::Whole } else { Departure::Unclean };
             let successors = self.successors(state, broker, departure, self.holds(Rule::RegistrationLeavesIsr));
             out.extend(successors.into_iter().map(|leader| Action::Register { broker, leader, clean }));
@@ -137,18 +154,14 @@ impl Replication {
         let (budget, used) = (&self.config.budget, &state.used);
         for broker in state.ids() {
             let b = &state.brokers[usize::from(broker)];
-            let registered = now.incarnations[usize::from(broker)] == b.incarnation;
+            let registered = now.incarnations[usize::from(broker)] == b.incarnation && !b.unregistered;
             let stopping = now.stopping.contains(broker);
             if b.alive && b.incarnation > now.incarnations[usize::from(broker)] {
                 self.registrations(state, broker, out);
             }
             if !now.fenced.contains(broker) && (!b.alive || stopping || used.fences < budget.fences) {
-                if self.holds(Rule::FencingLeavesIsr) {
-                    let successors = self.successors(state, broker, Departure::Whole, true);
-                    out.extend(successors.into_iter().map(|leader| Action::Fence { broker, leader }));
-                } else {
-                    out.push(Action::Fence { broker, leader: None });
-                }
+                let successors = self.after_fencing(state, broker);
+                out.extend(successors.into_iter().map(|leader| Action::Fence { broker, leader }));
             }
             // Once the broker has registered again, a late heartbeat matters only without heartbeat.broker-epoch. With
             // the rule it is rejected, which changes nothing.
@@ -186,7 +199,7 @@ impl Replication {
             // A crash keeps the whole log, or loses any number of batches from its end.
             out.push(Action::Crash { broker, keep: b.log.end(), high_watermark: b.high_watermark });
             if used.lossy < budget.lossy {
-                let ends = (0..b.log.end()).filter(|keep| state.ends_batch(&b.log, *keep));
+                let ends = self.shorter_ends(state, broker);
                 out.extend(ends.map(|keep| Action::Crash { broker, keep, high_watermark: 0 }));
             }
         }
@@ -194,6 +207,7 @@ impl Replication {
 
     fn life_actions(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
         let b = &state.brokers[usize::from(broker)];
+        self.log_losses(state, broker, out);
         if !b.alive {
             out.push(Action::Restart { broker });
             return;
@@ -206,7 +220,7 @@ impl Replication {
         }
         let is_handing_over = state.controller().stopping.contains(broker)
             && state.controller().incarnations[usize::from(broker)] == b.incarnation;
-        if used.stops < budget.stops || is_handing_over {
+        if used.stops < budget.stops || is_handing_over || state.is_excluded(broker) {
             out.push(Action::Stop { broker, high_watermark: b.high_watermark });
         }
         let first = b.applied.map_or(state.metadata.base, |a| a + 1);
@@ -315,6 +329,15 @@ impl Replication {
         if leads && state.consumer.as_ref().is_some_and(|c| epoch > Some(c.epoch)) {
             out.push(Action::Validate { broker });
         }
+        if let Some(consumer) = &state.consumer
+            && state.used.resumes < self.config.budget.resumes
+            && leads
+            && epoch >= Some(consumer.epoch)
+        {
+            let resumes = (1..=consumer.log.end()).map(|offset| Action::Resume { broker, offset });
+            // With auto.offset.reset=none, some of these consumers fail.
+            out.extend(resumes.filter(|resume| step::step(state, resume, &self.config).is_ok()));
+        }
     }
 
     fn isr_actions(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
@@ -408,6 +431,7 @@ impl Model for Replication {
     fn actions(&self, state: &Packed, out: &mut Vec<Action>) {
         self.controller_actions(state, out);
         self.operator_actions(state, out);
+        self.outages(state, |rack| rack.both(down(state)).is_empty(), out);
         for b in state.ids() {
             self.life_actions(state, b, out);
             if !state.brokers[usize::from(b)].alive {
@@ -462,8 +486,10 @@ fn none() -> SmallVec<[Option<BrokerId>; 4]> {
 pub(crate) fn healing_rank(state: &Packed, action: &Action) -> Option<u32> {
     Some(match *action {
         // A broker in controlled shutdown stops when its own metadata says that it no longer leads. Then it restarts.
+        // So does one that was unregistered.
         Action::Stop { broker, .. } => {
-            return (state.controller().stopping.contains(broker) && !state.leads(broker)).then_some(13);
+            let is_leaving = state.controller().stopping.contains(broker) || state.is_excluded(broker);
+            return (is_leaving && !state.leads(broker)).then_some(13);
         }
         Action::Restart { .. } => 0,
         Action::Register { .. } => 1,
@@ -492,7 +518,7 @@ pub(crate) fn healing_rank(state: &Packed, action: &Action) -> Option<u32> {
 fn condition<const I: usize>(model: &Replication, state: &Packed) -> bool {
     let invariant = Invariant::ALL[I];
     let excused = invariant.kind() == Kind::Always && !properties::is_guaranteed(invariant, state, &model.config);
-    excused || properties::holds(invariant, state, &model.config)
+    excused && model.config.rules.waives_invariants() || properties::holds(invariant, state, &model.config)
 }
 
 /// Stateright needs a plain function for each property.

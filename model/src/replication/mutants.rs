@@ -4,7 +4,7 @@
 use bellwether_trace::{Invariant, Rule};
 
 use super::bounds::{Bound, NOTHING};
-use super::scopes::BASE;
+use super::scopes::{BASE, WITHOUT_ELR};
 pub use crate::rules::ExpectedResult;
 
 /// A rule, and the bound in which to test the protocol without it.
@@ -14,8 +14,16 @@ const READS: Bound = Bound { records: 1, acks0: true, reads: true, ..NOTHING };
 /// Two brokers, one of which loses its log after it has left the ISR.
 const LOSS: Bound = Bound { brokers: 2, min_isr: 1, crashes: 1, lossy: 1, shrinks: 1, ..READS };
 /// An idempotent producer with two batches in flight, one of which it retries.
-const SENT: Bound =
-    Bound { brokers: 2, records: 3, idempotent: true, in_flight: 2, resends: 1, reads: false, min_isr: 1, ..BASE };
+const SENT: Bound = Bound {
+    brokers: 2,
+    records: 3,
+    idempotent: true,
+    in_flight: 2,
+    resends: 1,
+    reads: false,
+    min_isr: 1,
+    ..WITHOUT_ELR
+};
 /// Two brokers with eligible leader replicas. One crash may lose records.
 const ELR: Bound = Bound { elr: true, brokers: 2, crashes: 1, lossy: 1, ..READS };
 
@@ -27,7 +35,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
     use ExpectedResult::{Caught, Explained};
     let (bound, expected) = match rule {
         Rule::FetchLeaderEpoch | Rule::LeaderForgetsFollowers => {
-            (Bound { elections: 2, reads: false, ..BASE }, Caught(Some(Invariant::WeakIsr)))
+            (Bound { elections: 2, reads: false, ..WITHOUT_ELR }, Caught(Some(Invariant::WeakIsr)))
         }
         // A fetch of the previous incarnation arrives after one of the new incarnation, which has joined the ISR by its
         // own fetches.
@@ -62,7 +70,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::IsrExpandHighWatermark => (Bound { shrinks: 1, ..READS }, Caught(None)),
         Rule::IsrExpandEpochStart => (LOSS, Caught(Some(Invariant::StrongIsr))),
         Rule::IsrExpandUnfenced => (
-            Bound { brokers: 2, fences: 1, shrinks: 1, ..BASE },
+            Bound { brokers: 2, fences: 1, shrinks: 1, ..WITHOUT_ELR },
             Explained(
                 "The controller rejects a fenced member anyway (alter-partition.unfenced). The rule avoids a request \
                  that cannot succeed.",
@@ -72,7 +80,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         Rule::IsrExpandBrokerEpoch => (Bound { stale: 1, ..LOSS }, Caught(Some(Invariant::StrongIsr))),
         Rule::AlterPartitionEpoch => (LOSS, Caught(Some(Invariant::QuorumSuperset))),
         Rule::AlterPartitionLeaderEpoch => (
-            Bound { records: 0, elections: 2, shrinks: 1, ..BASE },
+            Bound { records: 0, elections: 2, shrinks: 1, ..WITHOUT_ELR },
             Explained(
                 "Every new leader epoch comes with a new partition epoch, so alter-partition.partition-epoch rejects \
                  everything that this rule would.",
@@ -83,7 +91,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             (Bound { brokers: 2, fences: 1, shrinks: 1, min_isr: 1, ..READS }, Caught(Some(Invariant::NoFencedInIsr)))
         }
         Rule::ElectionInSync => {
-            (Bound { elections: 1, shrinks: 1, ..BASE }, Caught(Some(Invariant::LeaderCompleteness)))
+            (Bound { elections: 1, shrinks: 1, ..WITHOUT_ELR }, Caught(Some(Invariant::LeaderCompleteness)))
         }
         Rule::ElectionNewEpoch => (Bound { elections: 1, ..READS }, Caught(None)),
         Rule::RegistrationLeavesIsr => {
@@ -118,6 +126,16 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         }
         Rule::RegistrationKeepsProof => (
             Bound { elr: true, brokers: 2, reads: false, crashes: 1, lossy: 1, stops: 2, ..BASE },
+            Caught(Some(Invariant::AckedAllIsDurable)),
+        ),
+        // The follower's disk fails, the leader restarts, and the follower returns first.
+        Rule::RegistrationAllLogs => (
+            Bound { brokers: 2, reads: false, failed_dirs: 1, stops: 1, ..BASE },
+            Caught(Some(Invariant::AckedAllIsDurable)),
+        ),
+        // The follower is no longer eligible when it returns, so the leader is elected with its empty disk.
+        Rule::RegistrationAfterUnregister => (
+            Bound { brokers: 2, reads: false, unregisters: 1, empty_disks: 1, ..BASE },
             Caught(Some(Invariant::AckedAllIsDurable)),
         ),
         Rule::ElrFromIsr => {
@@ -160,9 +178,11 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             Bound { elr: true, brokers: 2, fences: 2, configures: 1, ..NOTHING },
             Caught(Some(Invariant::LastLeaderKnown)),
         ),
-        Rule::AckHighWatermark => (Bound { reads: false, ..BASE }, Caught(Some(Invariant::AckedAllIsReplicated))),
+        Rule::AckHighWatermark => {
+            (Bound { reads: false, ..WITHOUT_ELR }, Caught(Some(Invariant::AckedAllIsReplicated)))
+        }
         Rule::AckMinIsr => (
-            Bound { brokers: 2, fences: 1, shrinks: 1, ..BASE },
+            Bound { brokers: 2, fences: 1, shrinks: 1, ..WITHOUT_ELR },
             Explained(
                 "The record is appended and waits: high-watermark.min-isr keeps it from being committed with too few \
                  copies. Records with too few copies are committed only if both rules are off. This rule tells the \

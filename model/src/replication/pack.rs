@@ -22,6 +22,8 @@ pub struct Usual {
     pub min_isr: u32,
     /// unclean.leader.election.enable.
     pub unclean: bool,
+    /// Whether the bound has lost logs, an outage, UnregisterBroker or resuming consumers, whose counters are written.
+    pub has_rare_counters: bool,
 }
 
 impl Usual {
@@ -33,7 +35,7 @@ impl Usual {
 
 /// All counters of a state, packed into bytes.
 #[inline(always)]
-pub fn counters(state: &State<PackedLog>) -> [u8; 10] {
+pub fn counters(state: &State<PackedLog>) -> [u8; 13] {
     let u = &state.used;
     let all = [
         u.records << 4 | u.crashes,
@@ -47,6 +49,10 @@ pub fn counters(state: &State<PackedLog>) -> [u8; 10] {
         u.resends << 1 | u.misjudged,
         u.shutdowns << 4 | u.reassigns,
         u.reverted << 7 | u.configures << 4 | u.min_isr,
+        // The last three bytes are the rare counters.
+        u.empty_disks | u.failed_dirs << 2 | u.missing_logs << 4 | u.unregisters << 6,
+        u.powered_off << 4 | u.other_lossy,
+        u.resumes << 2 | u.skipped << 1 | u.skipped_older,
     ];
     all.map(|n| n as u8)
 }
@@ -74,7 +80,10 @@ pub fn pack(state: &State<PackedLog>, usual: Usual, out: &mut Vec<u8>) {
         out.extend(more);
     }
     if operated {
-        out.extend(&counters[8..]);
+        out.extend(&counters[8..10]);
+    }
+    if usual.has_rare_counters {
+        out.extend(&counters[10..]);
     }
     for e in &state.metadata.entries {
         out.push(e.leader.unwrap_or(15) << 4 | e.leader_epoch as u8);
@@ -120,9 +129,9 @@ fn write_broker(b: &Broker<PackedLog>, n: usize, out: &mut Vec<u8>) {
     if !b.stale.is_empty() {
         out.extend([b.fetches.len() as u8, b.stale.len() as u8]);
     }
-    // Incarnations are small: the highest bits are flags for a clean shutdown, and for being in step with the leader.
+    // Incarnations are small: the three highest bits are flags.
     out.extend([
-        b.incarnation as u8 | u8::from(b.in_step) << 6 | u8::from(b.clean) << 7,
+        b.incarnation as u8 | u8::from(b.unregistered) << 5 | u8::from(b.in_step) << 6 | u8::from(b.clean) << 7,
         b.applied.map_or(255, |a| a as u8),
         b.high_watermark as u8,
     ]);
@@ -246,6 +255,7 @@ pub fn unpack(bytes: &[u8], usual: Usual) -> State<PackedLog> {
     let [joined, second, again] = if entries & 128 == 0 { [0; 3] } else { [r.u8(), r.u8(), r.u8()] };
     let operated = entries & 64 != 0;
     let (asked, changed) = if operated { (r.u32(), r.u32()) } else { (0, usual.min_isr.min(usual.replicas)) };
+    let [lost_logs, outage, resumed] = if usual.has_rare_counters { [r.u32(), r.u32(), r.u32()] } else { [0; 3] };
     let used = Used {
         records,
         crashes,
@@ -268,6 +278,15 @@ pub fn unpack(bytes: &[u8], usual: Usual) -> State<PackedLog> {
         reverted: changed >> 7,
         unclean,
         standing,
+        empty_disks: lost_logs & 3,
+        failed_dirs: lost_logs >> 2 & 3,
+        missing_logs: lost_logs >> 4 & 3,
+        unregisters: lost_logs >> 6,
+        powered_off: outage >> 4,
+        other_lossy: outage & 15,
+        resumes: resumed >> 2,
+        skipped: resumed >> 1 & 1,
+        skipped_older: resumed & 1,
     };
     let entries = (0..entries & 63).map(|_| r.entry(n)).collect();
     let metadata = Metadata { base: 0, entries };
@@ -385,7 +404,8 @@ impl Reader<'_> {
             lossy: flags & 2 != 0,
             clean: life & 128 != 0,
             in_step: life & 64 != 0,
-            incarnation: (life & 63).into(),
+            unregistered: life & 32 != 0,
+            incarnation: (life & 31).into(),
             applied,
             log: PackedLog::from_raw(records, starts, len),
             high_watermark,

@@ -53,30 +53,37 @@ const OF_LEADERS: [Invariant; 6] = [
 /// min.insync.replicas, one candidate has every record (KIP-966). After more crashes the last known leader may be
 /// elected, and the records that it lost are gone for good.
 ///
-/// Any crash that loses records ends the two guarantees about the number of copies.
+/// A lost log counts as a crash that loses all records, and a rack without power as one crash of each of its brokers.
+/// With flush.messages=1, only a lost log can lose a committed record, but every crash still costs a place in the ELR.
+///
+/// Any fault that loses such records ends the two guarantees about the number of copies.
+///
+/// If committed records may be gone, a consumer that resumes needs the leader epoch of its commit to notice that. Even
+/// then it skips older records that were never committed, and that have come back with their writer.
 #[inline(always)]
 pub fn is_guaranteed<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) -> bool {
     let used = &state.used;
-    let survives = config.elr && used.crashes < used.min_isr;
+    let survives = config.elr && used.unclean_stops() < used.min_isr;
+    let lost_copies = used.lost_copies(config);
     // A reassignment or its cancellation may remove copies that min.insync.replicas counted on.
-    let copies_kept = used.reverted == 0 || used.lossy == 0;
+    let copies_kept = used.reverted == 0 || lost_copies == 0;
+    let keeps_committed = used.unclean == 0 && copies_kept && (used.standing == 0 || survives);
     match invariant {
         Invariant::LeaderCompleteness
         | Invariant::StrongIsr
         | Invariant::LeaderCandidateCompleteness
         | Invariant::WeakIsr
         | Invariant::ConsistentRead
-        | Invariant::AckedAllIsDurable => used.unclean == 0 && copies_kept && (used.standing == 0 || survives),
+        | Invariant::AckedAllIsDurable => keeps_committed,
+        Invariant::ConsumerSkipsNothing => keeps_committed || config.commits_epoch && used.skipped_older == 0,
         // Each crash that loses records may destroy another copy, even on a broker that is not elected afterwards.
-        Invariant::CommittedSurvives => {
-            used.unclean == 0 && copies_kept && (used.standing == 0 || survives) && used.lossy < used.min_isr
-        }
+        Invariant::CommittedSurvives => keeps_committed && lost_copies < used.min_isr,
         Invariant::ProducerNoDuplicate
         | Invariant::ProducerInOrder
         | Invariant::ProducerJudgedByLog
         | Invariant::ProducerKeepsFirst => config.idempotent,
         Invariant::AckedAllIsReplicated | Invariant::CommittedIsReplicated => {
-            used.unclean == 0 && used.lossy == 0 && used.reverted == 0
+            used.unclean == 0 && lost_copies == 0 && used.reverted == 0
         }
         _ => true,
     }
@@ -145,6 +152,7 @@ pub fn holds<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) ->
                 |b: &BrokerId| state.view(*b).is_some_and(|v| v.leader == Some(*b) && v.leader_epoch == c.epoch);
             state.ids().filter(leads).all(|b| has(state, b, &c.log))
         }),
+        Invariant::ConsumerSkipsNothing => state.used.skipped == 0,
         Invariant::ConsumerIsTold => state.consumer.as_ref().is_some_and(|c| {
             let newer = |b: &BrokerId| state.view(*b).is_some_and(|v| v.leader == Some(*b) && v.leader_epoch > c.epoch);
             let told = |b: BrokerId| reset(c, &state.brokers[usize::from(b)].log, config.rules).is_some();
@@ -154,7 +162,9 @@ pub fn holds<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) ->
         Invariant::Convergence => true,
         Invariant::AckedOneIsLost => state.current_leader().is_some_and(|l| !has(state, l, &state.acked_one)),
         Invariant::LastReplicaStanding => state.used.unclean == 0 && state.used.standing > 0 && acked_all_lost(state),
-        Invariant::UncleanLoses => state.used.unclean > 0 && state.used.lossy == 0 && acked_all_lost(state),
+        Invariant::UncleanLoses => {
+            state.used.unclean > 0 && state.used.lost_copies(config) == 0 && acked_all_lost(state)
+        }
         Invariant::AckedAllHappens => state.acked_all.end() > 0,
         Invariant::ProducerNoDuplicate => state.brokers.iter().all(|b| no_duplicate(&b.log)),
         Invariant::ProducerInOrder => state.brokers.iter().all(|b| in_order(&b.log, state.sent)),

@@ -35,7 +35,8 @@ use bellwether_trace::{ErrorCode, Rule};
 use stateright::Model;
 
 use self::live_epochs::LiveEpochs;
-use super::{Action, BrokerId, Log, Noted, Packed, Replication, normal, step};
+use super::disk_faults::down;
+use super::{Action, BrokerId, BrokerSet, Log, LogLoss, Noted, Packed, Replication, normal, step};
 use crate::engine::{Pace, Reduction};
 
 /// The rules that the reduction relies on. A mutant without one of them is explored in full.
@@ -137,10 +138,18 @@ impl Replication {
         action: Action,
         taken: &mut impl FnMut(Action, &Packed, bool),
     ) -> bool {
-        if let Action::Register { broker, .. } | Action::Crash { broker, .. } | Action::Stop { broker, .. } = action
-            && !state.brokers[usize::from(broker)].alive
-        {
-            self.take_added(state, Action::Restart { broker }, taken);
+        let must_run = match action {
+            Action::Register { broker, .. }
+            | Action::Crash { broker, .. }
+            | Action::Stop { broker, .. }
+            | Action::LoseLog { broker, cause: LogLoss::FailedDirectory } => BrokerSet::only(broker),
+            Action::CutPower { rack, .. } => rack,
+            _ => BrokerSet::default(),
+        };
+        for broker in must_run.iter() {
+            if !state.brokers[usize::from(broker)].alive {
+                self.take_added(state, Action::Restart { broker }, taken);
+            }
         }
         if !self.advance(state, &action) {
             return false;
@@ -163,6 +172,9 @@ impl Replication {
 
     /// Lists the actions that the model does not have in this state.
     fn add_choices(&self, pace: Pace, state: &Packed, out: &mut Vec<Action>) {
+        if pace == Pace::Leaps {
+            self.outages(state, |rack| !rack.both(down(state)).is_empty(), out);
+        }
         for (broker, b) in state.ids().zip(&state.brokers) {
             if !b.alive && pace == Pace::Leaps {
                 self.registrations(state, broker, out);
@@ -171,6 +183,9 @@ impl Replication {
                     (state.used.stops < self.config.budget.stops)
                         .then_some(Action::Stop { broker, high_watermark: b.high_watermark }),
                 );
+                if state.used.failed_dirs < self.config.budget.failed_dirs {
+                    out.push(Action::LoseLog { broker, cause: LogLoss::FailedDirectory });
+                }
             } else if b.log.end() > b.high_watermark + 1 && state.leads(broker) {
                 // The reduction delivers fetches early and leaves out ISR proposals. In the full model, the high
                 // watermark could have stopped at any of these lower offsets, so each of them is offered as a step too.

@@ -5,6 +5,7 @@
 use bellwether_trace::{ErrorCode, Rule};
 use smallvec::SmallVec;
 
+use super::action::Config;
 use super::log::{Epoch, Log, Offset};
 use super::producers::Sent;
 use crate::rules::Rules;
@@ -193,6 +194,9 @@ pub struct Broker<L> {
     /// Whether the broker can prove that its last shutdown was clean. The proof is valid only for its next
     /// registration.
     pub clean: bool,
+    /// Whether an operator has unregistered it, and it has not registered since. To the partition it is only fenced, so
+    /// the metadata log does not show this.
+    pub unregistered: bool,
     /// Number of times it has started.
     pub incarnation: u16,
     /// The last metadata entry that it has applied; None after a start.
@@ -321,6 +325,37 @@ pub struct Used {
     /// member of the ISR registers again after losing records. With eligible leader replicas, it happens when the last
     /// known leader is elected after any broker has lost records.
     pub standing: u32,
+    /// Number of brokers that got an empty disk.
+    pub empty_disks: u32,
+    /// Number of log directories that failed.
+    pub failed_dirs: u32,
+    /// Number of logs that were deleted while their broker was down.
+    pub missing_logs: u32,
+    /// Number of brokers that crashed when their rack lost power.
+    pub powered_off: u32,
+    /// Number of the last four kinds of faults that destroyed a copy of records that may be committed.
+    pub other_lossy: u32,
+    /// Number of times that a broker was unregistered.
+    pub unregisters: u32,
+    /// Number of consumers that resumed from a committed offset.
+    pub resumes: u32,
+    /// 1 if such a consumer has skipped a record, and otherwise 0.
+    pub skipped: u32,
+    /// 1 if it has skipped a record that is older than the leader epoch of its commit, and otherwise 0. Such a record
+    /// was never committed, and came back because its writer was elected uncleanly.
+    pub skipped_older: u32,
+}
+
+impl Used {
+    /// The crashes and the lost logs. Each costs a broker its place in the ELR.
+    pub fn unclean_stops(&self) -> u32 {
+        self.crashes + self.powered_off + self.empty_disks + self.failed_dirs + self.missing_logs
+    }
+
+    /// How often a broker may have lost its copy of a committed record. With flush.messages=1, no crash does that.
+    pub fn lost_copies(&self, config: &Config) -> u32 {
+        self.other_lossy + if config.flushes { 0 } else { self.lossy }
+    }
 }
 
 /// A consumer that reads the partition from its start.
@@ -389,6 +424,7 @@ impl<L: Log> State<L> {
             alive: start.alive,
             lossy: false,
             clean: start.clean,
+            unregistered: false,
             incarnation: start.incarnation,
             applied: None,
             log: L::default(),
@@ -464,6 +500,12 @@ impl<L: Log> State<L> {
     /// The entry that a broker has applied; None after a start, and while it is down.
     pub fn view(&self, b: BrokerId) -> Option<&MetaEntry> {
         self.metadata.get(self.broker(b)?.applied?)
+    }
+
+    /// Whether a broker is running although it was unregistered. The controller refuses its heartbeats until it restarts.
+    pub fn is_excluded(&self, b: BrokerId) -> bool {
+        let registered = self.controller().incarnations[usize::from(b)];
+        self.broker(b).is_some_and(|b| b.unregistered && b.alive && b.incarnation == registered)
     }
 
     /// Whether a broker considers itself a replica, rightly or not.

@@ -7,6 +7,7 @@
 mod alter;
 mod consumer;
 mod controller;
+mod disk;
 mod fetch;
 mod isr;
 pub(super) mod kafka;
@@ -19,7 +20,8 @@ use bellwether_trace::Rule;
 
 pub use alter::{altered, decision};
 pub use consumer::reset;
-pub use controller::{Departure, departed, electable, switch_elr};
+pub use controller::{Departure, departed, electable, proves_clean_stop, switch_elr};
+pub use disk::{flushed_end, is_rack};
 pub use fetch::{compared_epoch, fetch_verdict, fetched_outcome, parked_response, read_late};
 pub use leader::high_watermark_limit;
 pub use reassign::{is_move, keeps_leader, reassigned};
@@ -46,6 +48,7 @@ pub fn advance<L: Log>(state: &mut State<L>, action: &Action, config: &Config) -
     match *action {
         Action::Register { broker, leader, clean } => controller::register(state, broker, leader, clean, config),
         Action::Fence { broker, leader } => controller::fence(state, broker, leader, config),
+        Action::Unregister { broker, leader } => controller::unregister(state, broker, leader, config),
         Action::Unfence { broker } => controller::unfence(state, broker, config),
         Action::Elect { leader, unclean } => controller::elect(state, leader, unclean, config),
         Action::ShutDown { broker, leader } => controller::shut_down(state, broker, leader, config),
@@ -55,6 +58,8 @@ pub fn advance<L: Log>(state: &mut State<L>, action: &Action, config: &Config) -
         Action::AlterAgain { broker, nth, leader } => alter::alter_again(state, broker, nth, leader, config),
         Action::Crash { broker, keep, high_watermark } => replica::crash(state, broker, keep, high_watermark, config),
         Action::Stop { broker, high_watermark } => replica::stop(state, broker, high_watermark, config),
+        Action::LoseLog { broker, cause } => disk::lose_log(state, broker, cause, config),
+        Action::CutPower { rack, kept } => disk::cut_power(state, rack, kept, config),
         Action::Restart { broker } => replica::restart(state, broker),
         Action::Apply { broker, index } => replica::apply(state, broker, index, config),
         Action::Produce { broker, acks, batch } => produce::produce(state, broker, acks, batch, config),
@@ -66,6 +71,7 @@ pub fn advance<L: Log>(state: &mut State<L>, action: &Action, config: &Config) -
         Action::Read { broker, end } => consumer::read(state, broker, end, config),
         Action::Delete { broker, end } => replica::delete(state, broker, end, config),
         Action::Validate { broker } => consumer::validate(state, broker, config),
+        Action::Resume { broker, offset } => consumer::resume(state, broker, offset, config),
         Action::Fetch { follower, leader } => fetch::fetch(state, follower, leader, config),
         Action::Receive { follower, leader, nth } => fetch::receive(state, follower, leader, nth, config),
         Action::Respond { follower, leader, nth, end } => fetch::respond(state, follower, leader, nth, end, config),
@@ -79,12 +85,13 @@ fn parties(action: &Action) -> [Option<BrokerId>; 2] {
     match *action {
         Action::Register { broker, leader, .. }
         | Action::Fence { broker, leader }
+        | Action::Unregister { broker, leader }
         | Action::ShutDown { broker, leader }
         | Action::AlterPartition { broker, leader }
         | Action::AlterAgain { broker, leader, .. } => [Some(broker), leader],
         Action::Elect { leader, .. } => [Some(leader), None],
         Action::Reassign { leader, .. } => [leader, None],
-        Action::Configure { .. } => [None, None],
+        Action::Configure { .. } | Action::CutPower { .. } => [None, None],
         Action::Fetch { follower, leader }
         | Action::Receive { follower, leader, .. }
         | Action::Respond { follower, leader, .. }
@@ -103,6 +110,8 @@ fn parties(action: &Action) -> [Option<BrokerId>; 2] {
         | Action::Read { broker, .. }
         | Action::Delete { broker, .. }
         | Action::Validate { broker }
+        | Action::Resume { broker, .. }
+        | Action::LoseLog { broker, .. }
         | Action::ProposeIsr { broker, .. }
         | Action::LearnIsr { broker } => [Some(broker), None],
     }

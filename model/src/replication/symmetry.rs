@@ -7,8 +7,9 @@ use crate::label::{Label, Labels, flags, memberships, sum, word};
 /// `marks` is empty, or has further state of each broker.
 pub(super) fn hash(state: &Packed, marks: &[u16]) -> u64 {
     let State { metadata, brokers, seen, consumer, acked_all, acked_one, sent: _, used: _ } = state;
-    let [counters @ .., asked, changed] = pack::counters(state);
-    let ends = word([asked.into(), changed.into(), seen.end(), acked_all.end(), acked_one.end()]);
+    let [counters @ .., asked, changed, lost_logs, outage, resumed] = pack::counters(state);
+    let further = word([asked, changed, lost_logs, outage, resumed].map(u32::from));
+    let ends = further << 24 | word([seen.end(), acked_all.end(), acked_one.end()]);
     let mut whole = Label::EMPTY.with(u64::from_le_bytes(counters), ends).with(seen.raw().0, acked_all.raw().0);
     if let Some(consumer) = consumer {
         whole = whole.with(consumer.log.raw().0, word([consumer.epoch, consumer.log.end()]));
@@ -61,6 +62,7 @@ fn own(broker: &Broker<PackedLog>) -> Label {
         alive,
         lossy,
         clean,
+        unregistered,
         incarnation,
         applied,
         log,
@@ -79,7 +81,7 @@ fn own(broker: &Broker<PackedLog>) -> Label {
         remote: _,
         stale: _,
     } = broker;
-    let flags = flags([*alive, *lossy, *clean, *beats_on, *in_step, pending.is_some()]);
+    let flags = flags([*alive, *lossy, *clean, *unregistered, *beats_on, *in_step, pending.is_some()]);
     let numbers = [
         flags,
         (*incarnation).into(),

@@ -173,7 +173,7 @@ impl Model for Transactions {
 fn condition<const I: usize>(model: &Transactions, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
     let excused = invariant.kind() == Kind::Always && !properties::is_guaranteed(invariant, state, &model.config);
-    excused || properties::holds(invariant, state, &model.config)
+    excused && model.config.rules.waives_invariants() || properties::holds(invariant, state, &model.config)
 }
 
 /// Stateright needs a plain function for each property.

@@ -7,7 +7,7 @@ use std::time::Duration;
 use bellwether_model::engine::{Asked, Cut, Explore, Options, Outcome, Unjudged, explore};
 use bellwether_model::replication::Replication;
 use bellwether_model::replication::bounds::{Bound, NOTHING};
-use bellwether_model::replication::scopes::BASE;
+use bellwether_model::replication::scopes::WITHOUT_ELR;
 use bellwether_trace::Rule;
 use stateright::{Checker, Model, Property};
 
@@ -172,7 +172,7 @@ fn recovery_that_loops_or_gets_stuck_is_reported() {
 
 #[test]
 fn hitting_a_limit_gives_an_incomplete_outcome_that_names_the_limit() {
-    let model = Replication::new(Bound { elections: 1, shrinks: 1, ..BASE });
+    let model = Replication::new(Bound { elections: 1, shrinks: 1, ..WITHOUT_ELR });
     let cut = |options: Options| explore(&model, &options, None);
     let states = cut(Options { max_states: 20_000, ..Options::default() });
     assert_eq!(states.cut, Some(Cut::States));
@@ -183,9 +183,9 @@ fn hitting_a_limit_gives_an_incomplete_outcome_that_names_the_limit() {
 
 fn small() -> [Bound; 3] {
     [
-        Bound { elections: 1, ..BASE },
+        Bound { elections: 1, ..WITHOUT_ELR },
         Bound { brokers: 2, records: 2, acks1: true, elections: 2, ..NOTHING },
-        Bound { brokers: 2, shrinks: 1, crashes: 1, lossy: 1, ..BASE },
+        Bound { brokers: 2, shrinks: 1, crashes: 1, lossy: 1, ..WITHOUT_ELR },
     ]
 }
 
@@ -266,7 +266,7 @@ fn compare_with_and_without_symmetry(bounds: &[Bound]) {
 }
 
 fn compare_one_and_two_threads(max_states: u64) {
-    let bound = Bound { records: 2, elections: 2, ..BASE };
+    let bound = Bound { records: 2, elections: 2, ..WITHOUT_ELR };
     let model = Replication::mutant(bound, Rule::FetchDivergingNoUpdate);
     let run =
         |threads| explore(&model, &Options { threads, max_states, convergence: true, ..Options::default() }, None);

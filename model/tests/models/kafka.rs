@@ -4,11 +4,11 @@ use bellwether_model::engine::{Explore as _, Options, explore};
 use bellwether_model::kafka::LACKING;
 use bellwether_model::replication::Bound;
 use bellwether_model::replication::kafka::KafkaReplication;
-use bellwether_model::replication::scopes::BASE;
+use bellwether_model::replication::scopes::WITHOUT_ELR;
 use bellwether_trace::{Invariant, Kind, Rule};
 
 /// A leader misses an epoch, and is elected again.
-const AGAIN: Bound = Bound { elections: 2, acks_all: false, acks0: true, reads: false, ..BASE };
+const AGAIN: Bound = Bound { elections: 2, acks_all: false, acks0: true, reads: false, ..WITHOUT_ELR };
 
 /// The first invariant that breaks, with its steps; None if all hold in every state.
 fn broken(model: &KafkaReplication) -> Option<(Invariant, Vec<String>)> {
@@ -53,7 +53,7 @@ fn an_outdated_offset_that_is_recorded_late_is_corrected() {
 
 #[test]
 fn the_search_takes_each_step_that_only_kafka_has_and_recovers_from_it() {
-    let two = Bound { brokers: 2, reads: false, ..BASE };
+    let two = Bound { brokers: 2, reads: false, ..WITHOUT_ELR };
     let restart = Bound { crashes: 1, lossy: 1, reads: true, consumers: 1, ..two };
     let offline = Bound { brokers: 1, spares: 1, unclean: true, crashes: 1, reassigns: 1, records: 0, ..two };
     for (step, bound) in [

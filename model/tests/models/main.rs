@@ -2,6 +2,7 @@
 
 mod assumptions;
 mod compaction;
+mod disks;
 mod engine;
 mod exactly_once;
 mod groups;

@@ -13,7 +13,7 @@ use bellwether_model::bound::{Scope, line};
 use bellwether_model::engine::{Ask, Asked, Explore, Options, explore};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::replication::kafka::{KafkaReplication, KafkaState};
-use bellwether_model::replication::scopes::{BASE, bounds};
+use bellwether_model::replication::scopes::{WITHOUT_ELR, bounds};
 use bellwether_model::replication::{Bound, Log, Packed, Replication, holds, mutants};
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
@@ -108,7 +108,7 @@ fn with(base: Bound, words: &str) -> Bound {
 }
 
 fn kafka(words: &str) -> KafkaReplication {
-    KafkaReplication::new(with(BASE, words))
+    KafkaReplication::new(with(WITHOUT_ELR, words))
 }
 
 /// Three bounds for each pair of faults. The bounds cycle through the settings.
@@ -123,6 +123,11 @@ fn pairs_of_faults() -> Vec<Bound> {
         "elections=1 forced=true",
         "shutdowns=1",
         "configures=1",
+        "empty-disks=1",
+        "failed-dirs=1",
+        "missing-logs=1 stops=1",
+        "unregisters=1",
+        "racks=2 rack-outage=true",
     ];
     let settings = [
         "brokers=2",
@@ -132,9 +137,12 @@ fn pairs_of_faults() -> Vec<Bound> {
         "brokers=2 elr=true min-isr=1 loss=true deletes=true",
         "brokers=2 records=2 reads=false",
         "brokers=2 resends=1 idempotent=true",
+        "brokers=2 elr=true flush=true",
+        "brokers=2 min-isr=1 unclean=true consumers=1 resumes=1 no-commit-epoch=true",
+        "brokers=2 min-isr=1 elr=true consumers=1 resumes=1",
     ];
     let pairs =
-        faults.iter().enumerate().flat_map(|(nth, a)| faults[..nth].iter().map(move |b| with(with(BASE, a), b)));
+        faults.iter().enumerate().flat_map(|(nth, a)| faults[..nth].iter().map(move |b| with(with(WITHOUT_ELR, a), b)));
     let thrice = pairs.flat_map(|bound| [bound; 3]);
     thrice.zip(settings.iter().cycle()).map(|(bound, words)| with(bound, words)).collect()
 }
@@ -148,7 +156,7 @@ fn reducible_mutants() -> Vec<Replication> {
 #[test]
 fn nothing_is_lost_in_the_smallest_bounds() {
     let own = ["records=2", "brokers=2 crashes=1 lossy=1", "elections=1", "brokers=2 min-isr=1 fences=1"]
-        .map(|words| with(BASE, words));
+        .map(|words| with(WITHOUT_ELR, words));
     assert!(compare_up_to(20_000, bounds(Scope::Quick).into_iter().chain(own).map(Replication::new)) >= 10);
 }
 
@@ -167,7 +175,7 @@ fn every_mutant_has_the_same_verdicts_and_paths() {
 
 #[test]
 fn two_crashes_among_three_brokers_need_few_states_on_any_number_of_threads() {
-    let model = Replication::new(with(BASE, "elr=true crashes=2 lossy=1"));
+    let model = Replication::new(with(WITHOUT_ELR, "elr=true crashes=2 lossy=1"));
     let options = Options { reduction: true, convergence: true, max_states: 30_000, ..Options::default() };
     let [one, three] = [1, 3].map(|threads| explore(&model, &Options { threads, ..options }, None));
     assert!(one.complete());
@@ -186,7 +194,8 @@ fn a_path_that_the_model_does_not_have_is_replaced() {
             vec![Property::sometimes("halfway", is_halfway)]
         }
     }
-    let model = Asked { model: Replication::new(with(BASE, "brokers=1 min-isr=1 records=2")), question: Halfway };
+    let model =
+        Asked { model: Replication::new(with(WITHOUT_ELR, "brokers=1 min-isr=1 records=2")), question: Halfway };
     let [full, reduced] =
         [false, true].map(|reduction| explore(&model, &Options { reduction, ..Options::default() }, None));
     assert_eq!((reduced.distinct, reduced.discoveries), (full.distinct, full.discoveries));

@@ -7,7 +7,7 @@ use bellwether_model::check::{Mutants, PropertyResult, Request, run};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::replication::bounds::{Bound, NOTHING};
 use bellwether_model::replication::mutants::mutant;
-use bellwether_model::replication::scopes::BASE;
+use bellwether_model::replication::scopes::WITHOUT_ELR;
 use bellwether_model::replication::{
     Acks, Action, Batch, FetchResponse, Log, Packed, Phase, Replication, Rules, advance, holds, step, violations,
 };
@@ -47,7 +47,7 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
 /// not occur.
 #[test]
 fn with_an_elr_fewer_crashes_than_min_isr_lose_nothing() {
-    let bound = Bound { brokers: 2, crashes: 1, lossy: 1, shrinks: 1, reads: false, ..BASE };
+    let bound = Bound { brokers: 2, crashes: 1, lossy: 1, shrinks: 1, reads: false, ..WITHOUT_ELR };
     let twice = Bound { crashes: 2, shrinks: 0, ..bound };
     for (bound, lost) in [
         (bound, true),
@@ -80,7 +80,7 @@ fn with_an_elr_fewer_crashes_than_min_isr_lose_nothing() {
 /// does an invariant break.
 #[test]
 fn either_epoch_check_of_alter_partition_is_enough() {
-    let bound = Bound { records: 0, elections: 2, shrinks: 1, ..BASE };
+    let bound = Bound { records: 0, elections: 2, shrinks: 1, ..WITHOUT_ELR };
     let at = bound.properties().iter().position(|i| *i == Invariant::QuorumSuperset).unwrap();
     let (leader, partition) = (Rule::AlterPartitionLeaderEpoch, Rule::AlterPartitionEpoch);
     for (rules, breaks) in [(&[leader][..], false), (&[partition], false), (&[leader, partition], true)] {
@@ -223,7 +223,7 @@ fn reachable_from(
 /// Batches are only ever handled as a whole, so a batch of two behaves like one record that takes up two offsets.
 #[test]
 fn batches_of_two_records_behave_like_batches_of_one() {
-    let one = Bound { brokers: 2, records: 2, reads: false, ..BASE };
+    let one = Bound { brokers: 2, records: 2, reads: false, ..WITHOUT_ELR };
     for one in
         [Bound { crashes: 1, lossy: 1, ..one }, Bound { elections: 1, shrinks: 1, retries: 1, min_isr: 1, ..one }]
     {
@@ -299,7 +299,7 @@ fn rough() -> Bound {
         producers: 2,
         in_flight: 2,
         resends: 2,
-        ..BASE
+        ..WITHOUT_ELR
     }
 }
 
@@ -378,7 +378,7 @@ proptest! {
 
 #[test]
 fn only_renumbered_states_have_the_same_symmetric_form() {
-    let model = Replication::new(Bound { elections: 1, ..BASE });
+    let model = Replication::new(Bound { elections: 1, ..WITHOUT_ELR });
     let mut known: std::collections::HashSet<Packed> = model.init_states().into_iter().collect();
     let mut queue: Vec<Packed> = known.iter().cloned().collect();
     let mut forms: BTreeMap<Vec<u8>, Packed> = BTreeMap::new();
@@ -484,7 +484,7 @@ fn cancelling_a_reassignment_also_removes_copies_outside_the_isr() {
         Apply{broker:3 Fetch{follower:3 Receive ProposeIsr AlterPartition LearnIsr Produce Respond Fetched \
         Fetch{follower:3 Receive HighWatermark Ack Fence{broker:3 Reassign{target:None Apply{broker:3";
     for elr in [true, false] {
-        let model = Replication::new(Bound { spares: 1, elr, fences: 3, reassigns: 3, ..BASE });
+        let model = Replication::new(Bound { spares: 1, elr, fences: 3, reassigns: 3, ..WITHOUT_ELR });
         let mut state = model.init_states().remove(0);
         for wanted in path.split(' ') {
             let mut actions = Vec::new();

@@ -66,7 +66,7 @@ fn a_counterexample_and_its_bound_are_shrunk() {
     let example = &found.counterexamples[0];
     assert_eq!(example.steps.len(), 2, "a write, and its early response: {example:#?}");
     let line = bellwether_model::bound::line(&example.bound);
-    assert_eq!(line, "acks-all brokers=2 flights=1 min-isr=2 reads=false records=1");
+    assert_eq!(line, "acks-all brokers=2 elr=false flights=1 min-isr=2 reads=false records=1");
     assert_eq!(Vec::from_iter(example.marks.iter().map(|mark| mark.kind)), [MarkKind::Refused, MarkKind::Violation]);
 }
 

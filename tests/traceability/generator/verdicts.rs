@@ -73,6 +73,7 @@ impl Evidence {
         assert!(self.bounds_in_which_it_holds(invariant) > 0, "{invariant}");
         let address = self.address(invariant.id());
         let kafka = match (self.seen_on_kafka(invariant).len(), examples::find(invariant, Cause::Kafka)) {
+            (0, None) if self.has_known_exception(invariant) => format!("[one **known exception**]({address})"),
             (0, None) => "no violation known".to_owned(),
             (0, Some(_)) => format!("**violated** in [our model of Kafka]({address})"),
             _ => format!("[**violated**]({address})"),
@@ -131,8 +132,14 @@ impl Evidence {
             (Some(seen), Some(_)) => format!("**violated** in {seen}; also in our model of Kafka"),
             (Some(seen), None) => format!("**violated** in {seen}"),
             (None, Some(_)) => "**violated** in [our model of Kafka](kafka.md)".to_owned(),
+            (None, None) if self.has_known_exception(invariant) => "the **known exception** above".to_owned(),
             (None, None) => "no violation known".to_owned(),
         }
+    }
+
+    /// Whether the invariant's section describes a violation for which there is neither a finding nor an example.
+    fn has_known_exception(&self, invariant: Invariant) -> bool {
+        self.sections.iter().any(|section| section.id == invariant.id() && section.text.contains("*Known exception.*"))
     }
 
     fn protecting_rules(&self, invariant: Invariant) -> String {

@@ -11,6 +11,7 @@ impl Event {
             Event::Create { .. } => "create",
             Event::Register { .. } => "register",
             Event::Fence { .. } => "fence",
+            Event::Unregister { .. } => "unregister",
             Event::Unfence { .. } => "unfence",
             Event::ShutDown { .. } => "shut-down",
             Event::Reassign { .. } => "reassign",
@@ -132,6 +133,7 @@ impl Event {
             | Event::End { .. }
             | Event::Register { .. }
             | Event::Fence { .. }
+            | Event::Unregister { .. }
             | Event::Unfence { .. }
             | Event::ShutDown { .. }
             | Event::Configure { .. }

@@ -60,6 +60,13 @@ pub fn search(options: &Options, rule: Rule, shrinks: bool, stop: &AtomicBool) -
     if rule == Rule::IdempotenceFirstSequence {
         return search_timed(options, rule, "first-batch-refused");
     }
+    // Ordinary simulations lose a disk only in a crash, and unregister no broker.
+    if rule == Rule::RegistrationAllLogs {
+        return search_timed(options, rule, "log-missing");
+    }
+    if rule == Rule::RegistrationAfterUnregister {
+        return search_timed(options, rule, "broker-unregistered");
+    }
     // In ordinary simulations, every controller returns within seconds.
     if rule == Rule::QuorumObserverStands {
         return search_timed(options, rule, "observer-stands");

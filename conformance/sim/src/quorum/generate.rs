@@ -37,7 +37,7 @@ fn controllers(simulation: &Simulation, voters: usize, rng: &mut Rng) -> Vec<Nod
     let faults = || simulation.faults.iter().map(|(_, fault)| &fault.what);
     let combined = if rng.below(3) == 0 {
         Vec::new()
-    } else if faults().any(|what| matches!(what, Fault::PowerCut { .. })) {
+    } else if faults().any(|what| matches!(what, Fault::PowerCut { .. } | Fault::LostDisk { .. })) {
         faults().filter_map(Fault::takes_down).filter(|node| *node <= BROKERS).take(1).collect()
     } else {
         (1..=BROKERS).collect()

@@ -1,5 +1,5 @@
 //! Timed scenarios for consumers: what ends a waiting fetch at a leader or a follower (KIP-392), and which offsets a
-//! new leader withholds (KIP-207).
+//! leader withholds.
 
 use std::time::Duration;
 
@@ -13,9 +13,11 @@ use bellwether_wire::messages::{FetchRequest, ListOffsetsRequest, TopicName};
 use bytes::Bytes;
 
 use super::{TOPIC, TimedScenario};
-use crate::expect::{Checked, Failure, call, expect, require, takes};
+use crate::expect::{Checked, Failure, call, expect, now_ms, require, takes};
 
 const REPLICAS: [NodeId; 3] = [1, 2, 3];
+/// The timestamp that asks for the record with the latest time (KIP-734).
+const MAX_TIMESTAMP: i64 = -3;
 const WAIT_MS: i32 = 20_000;
 /// A follower learns a new high watermark within this time: at the latest, when its own fetch times out.
 const PROPAGATION: Duration = Duration::from_millis(700);
@@ -111,16 +113,35 @@ impl TimedScenario<'_> {
         time::sleep(PROPAGATION).await;
         let withheld = Err(ResponseError::OffsetNotAvailable);
         for (timestamp, expected) in [(LATEST, withheld), (i64::MAX, withheld), (0, Ok(0)), (-2, Ok(0))] {
-            let asked = ListOffsetsTopic::default()
-                .with_name(TopicName(TOPIC.into()))
-                .with_partitions(vec![ListOffsetsPartition::default().with_timestamp(timestamp)]);
-            let request = ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![asked]);
-            let mut parts = call!(self.client, 2, ListOffsets, request).topics.into_iter().flat_map(|t| t.partitions);
-            let part = parts.next().unwrap_or_default();
-            let response = ResponseError::try_from_code(part.error_code).map_or(Ok(part.offset), Err);
+            let response = self.look_up(2, timestamp).await?;
             expect(format_args!("a new leader's offset for the time {timestamp}"), response, expected)?;
         }
         let latest = takes("the latest offset", 3_000..=5_000, self.client.list_offset(TOPIC, 0, LATEST)).await?;
         expect("the latest offset", latest, 2)
+    }
+
+    /// No lookup shows a record before the record is committed.
+    pub(super) async fn hide_uncommitted_record(&mut self) -> Checked {
+        time::sleep(PROPAGATION).await;
+        let before_the_record = now_ms();
+        self.cut(3, &[1], 5);
+        self.write(TOPIC, Acks::One, 1).await?;
+        expect("the latest offset", self.look_up(1, LATEST).await?, Ok(1))?;
+        for timestamp in [before_the_record, MAX_TIMESTAMP] {
+            expect(format_args!("the offset for the time {timestamp}"), self.look_up(1, timestamp).await?, Ok(-1))?;
+        }
+        time::sleep(Duration::from_secs(10)).await;
+        expect("the offset of the committed record", self.look_up(1, before_the_record).await?, Ok(1))
+    }
+
+    /// A consumer's ListOffsets to one node, without retries.
+    async fn look_up(&self, node: NodeId, timestamp: i64) -> Checked<Result<i64, ResponseError>> {
+        let asked = ListOffsetsTopic::default()
+            .with_name(TopicName(TOPIC.into()))
+            .with_partitions(vec![ListOffsetsPartition::default().with_timestamp(timestamp)]);
+        let request = ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![asked]);
+        let mut parts = call!(self.client, node, ListOffsets, request).topics.into_iter().flat_map(|t| t.partitions);
+        let part = parts.next().unwrap_or_default();
+        Ok(ResponseError::try_from_code(part.error_code).map_or(Ok(part.offset), Err))
     }
 }

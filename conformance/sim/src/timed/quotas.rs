@@ -105,7 +105,8 @@ impl TimedScenario<'_> {
         Ok(())
     }
 
-    async fn client_named(&self, id: &str) -> Checked<Client> {
+    /// A client that waits long for each response.
+    pub(super) async fn client_named(&self, id: &str) -> Checked<Client> {
         let config = ClientConfig { client_id: id.to_owned(), request_timeout: TIMEOUT, ..ClientConfig::default() };
         let client = Client::connect(&self.cluster.bootstrap(), config).await?;
         client.refresh(&[TOPIC]).await?;

@@ -1,4 +1,4 @@
-//! Timed scenarios for a share group whose coordinators are deposed, or have too few in-sync replicas to write.
+//! Timed scenarios for a share group whose coordinators are deposed, or cannot write.
 
 use std::time::Duration;
 
@@ -53,15 +53,8 @@ impl TimedScenario<'_> {
         Ok(member)
     }
 
-    /// Leaves two replicas in sync, so that `min.insync.replicas` decides whether a log takes writes.
-    async fn stop_third_broker(&mut self) -> Checked {
-        self.cluster.shut_down(3).await?;
-        time::sleep(Duration::from_secs(2)).await;
-        Ok(())
-    }
-
     async fn allow_writes(&self, log: &str, allows: bool) -> Checked {
-        self.set(log, "min.insync.replicas", Some(if allows { "2" } else { "3" })).await
+        self.set(log, "max.message.bytes", if allows { None } else { Some("1") }).await
     }
 
     async fn count_share_members(&self) -> Checked<usize> {
@@ -118,7 +111,6 @@ impl TimedScenario<'_> {
     /// If an acknowledgement cannot be stored, it is rolled back. The member keeps the record until the lock expires.
     pub(super) async fn refuse_acknowledgements(&mut self) -> Checked {
         let (mut holder, mut other) = (self.join_share_group(1).await?, self.join_share_group(2).await?);
-        self.stop_third_broker().await?;
         for (offset, tries_again) in [(1, true), (2, false)] {
             self.write(TOPIC, Acks::All, 1).await?;
             expect("the list of acquired records", acquire(&mut holder).await?, vec![(offset, 1)])?;
@@ -138,7 +130,6 @@ impl TimedScenario<'_> {
     /// again.
     pub(super) async fn refuse_removal_of_member(&mut self) -> Checked {
         self.join_share_group(1).await?;
-        self.stop_third_broker().await?;
         self.allow_writes(GROUPS_LOG, false).await?;
         time::sleep(SESSION).await;
         self.idle(5).await?;

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use bellwether_core::{MetadataImage, Millis, Permit};
+use bellwether_core::{MetadataImage, Millis, Partition, Permit};
 use bellwether_sync::Notifier;
 use bellwether_trace::TopicPartition;
 use bellwether_wire::coordinator::older_commits;
@@ -99,7 +99,11 @@ impl MachineLog for Led {
         if batch.bytes.len() > self.replica.settings().admission.max_bytes {
             return Err(ResponseError::MessageTooLarge);
         }
-        self.replica.append_own(now, epoch, batch, permit)
+        let acks = match self.topic {
+            CoordinatorTopic::Offsets | CoordinatorTopic::Shares => Partition::acks_of_coordinator,
+            CoordinatorTopic::Transactions => |_: &Partition| -1,
+        };
+        self.replica.append_own(now, epoch, batch, permit, acks)
     }
 
     fn image(&self) -> impl Deref<Target = MetadataImage> {

@@ -55,7 +55,7 @@ async fn a_record_that_cannot_be_loaded_is_an_error_but_lost_leadership_is_not()
     };
     assert_eq!(shard().load_while_leading().await, Ok(true));
     let bytes = batch::build(&[(Some(Bytes::from_static(&[0])), None, 0)], -1, -1, -1);
-    replica.append_own(0, epoch, Batch { header: batch::parse_header(&bytes).unwrap(), bytes }, None).unwrap();
+    replica.append_own(0, epoch, Batch { header: batch::parse_header(&bytes).unwrap(), bytes }, None, |_| -1).unwrap();
     assert!(shard().load_while_leading().await.is_err());
     broker.delete(tp);
     assert_eq!(shard().load_while_leading().await, Ok(false));

@@ -43,19 +43,21 @@ impl Replica {
         Some((partition.log_start(), partition.log_end(), partition.high_watermark()))
     }
 
-    /// Appends this node's own batch with acks=all. Fails like a producer's batch, or returns the offset after the
-    /// batch and the high watermark. The caller waits until the high watermark reaches that offset.
+    /// Appends this node's own batch with the acks that `acks` chooses. Fails like a producer's batch, or returns the
+    /// offset after the batch and the high watermark. The caller waits until the high watermark reaches that offset.
     pub(crate) fn append_own(
         self: &Arc<Self>,
         now: Millis,
         epoch: i32,
         batch: Batch,
         permit: Option<&Permit>,
+        acks: fn(&Partition) -> i16,
     ) -> Result<(i64, i64), ResponseError> {
         let inner = &mut *self.lock();
         self.check_coordinator(inner, epoch).map_err(|_| inner.closed.unwrap_or(ResponseError::NotLeaderOrFollower))?;
         let sender = BatchSender::with_permit(permit);
-        let produced = inner.partition.on_produce(now, token(), -1, &batch.header, sender, &mut inner.fx);
+        let acks = acks(&inner.partition);
+        let produced = inner.partition.on_produce(now, token(), acks, &batch.header, sender, &mut inner.fx);
         match (self.carry_out(inner, std::slice::from_ref(&batch)), produced) {
             (_, Err(error)) => Err(error),
             (Err(Offline), Ok(_)) => Err(ResponseError::KafkaStorageError),

@@ -85,7 +85,9 @@ impl Controller {
         }
         // A clean shutdown marker counts only if the last incarnation wrote it, so the marker must have that
         // incarnation's broker epoch.
-        let known = self.image.last_epoch(broker);
+        // Kafka forgets the epoch of a broker that an operator unregisters.
+        let remembers = self.rules.on(Rule::RegistrationAfterUnregister) || self.image.broker(broker).is_some();
+        let known = self.image.last_epoch(broker).filter(|_| remembers);
         // A broker that was never registered has not stopped at all.
         let proven = self.rules.holds(Rule::RegistrationCleanProof, known == Some(previous_broker_epoch));
         let clean = proven && known.is_some();

@@ -1,6 +1,6 @@
 //! UnregisterBroker: removes a broker that will not return from the cluster's metadata.
 
-use bellwether_trace::NodeId;
+use bellwether_trace::{Event, NodeId};
 use bellwether_wire::ResponseError;
 
 use super::create::{TopicError, refuse};
@@ -18,8 +18,8 @@ impl Controller {
             return refuse(ResponseError::BrokerIdNotRegistered, message);
         }
         let fenced = self.fence(broker);
-        // No event: to partitions, an unregistered broker looks like a fenced one.
-        let gone = self.commit(vec![MetadataRecord::UnregisterBroker { broker }], |_| (Vec::new(), ()));
+        let records = vec![MetadataRecord::UnregisterBroker { broker }];
+        let gone = self.commit(records, |metadata_offset| (vec![Event::Unregister { broker, metadata_offset }], ()));
         Ok(vec![fenced, gone])
     }
 }

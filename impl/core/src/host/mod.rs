@@ -30,7 +30,7 @@ pub(crate) const TRY_AGAIN: Millis = 500;
 #[derive(Clone, PartialEq, Debug)]
 #[allow(clippy::large_enum_variant, reason = "a step has few effects, and they live for that step")]
 pub enum HostEffect<R> {
-    /// Append these keys and values in one batch, with acks=all, and call [`Machine::appended`].
+    /// Append these keys and values in one batch, and call [`Machine::appended`].
     Append {
         /// The records in order. An empty key is written as none, and a value of `None` is a tombstone.
         records: Vec<(Bytes, Option<Bytes>)>,

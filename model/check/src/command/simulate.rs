@@ -4,13 +4,13 @@ use std::time::Duration;
 
 use bellwether_model::check::simulate::{Coverage, Plan, SimulatedMutant, Simulation, simulate};
 use bellwether_model::check::survey::{Cause, Violation};
-use bellwether_model::check::{MODELS, Mutants, Report, Request};
-use bellwether_trace::Kind;
+use bellwether_model::check::{GUARANTEES, MODELS, Mutants, Report, Request};
+use bellwether_trace::{Invariant, Kind};
 use indicatif::ProgressBar;
 
 use super::progress::Progress;
-use super::summary::{List, Summary, limits, nothing_found, with_time};
-use super::violations;
+use super::summary::{List, Summary, guarantee_and_limit, limits, nothing_found, with_time};
+use super::{breaks, violations};
 use crate::report::{counted, thousands};
 
 const NOT_EXHAUSTIVE: &str = "Random paths reach only a small part of their bounds, so a violation can go unnoticed.";
@@ -37,6 +37,9 @@ pub(super) fn summary<'a>(
     }
     let mut notes = Vec::new();
     if request.mutants == Mutants::None {
+        let lines = Vec::from_iter(lacking_guarantees(simulation).map(guarantee_and_limit));
+        let title = format!("Not guaranteed with {} settings, as some paths have shown:", which_settings(request));
+        lists.extend((!lines.is_empty()).then_some(List { title: Some(title), lines }));
         let lines = Vec::from_iter(models.iter().filter_map(|(name, model)| not_reached(name, model)));
         lists.extend((!lines.is_empty()).then(|| List { title: Some("Not reached:".to_owned()), lines }));
         notes = limits(found);
@@ -85,9 +88,34 @@ fn result(simulation: &Simulation, request: &Request) -> String {
                 format!("NOT CHECKED: {id} does not apply to the settings of these paths")
             }
             (Some((name, _)), _) => format!("INCOMPLETE: no path of the model {name} was followed"),
-            (None, breaks) => format!("On {paths}, {}; this is not an exhaustive search", nothing_found(breaks)),
+            (None, _) => format!("On {paths}, {}; this is not an exhaustive search", outcome(simulation, request)),
         },
     }
+}
+
+/// The result of paths that have violated no invariant. They may still have lost a record, if their settings allow it.
+fn outcome(simulation: &Simulation, request: &Request) -> String {
+    let nothing_found = nothing_found(request.breaks);
+    match (request.breaks, lacking_guarantees(simulation).next()) {
+        (Some(invariant), _) if has_shown(simulation, invariant) => breaks::allowed(invariant),
+        (None, Some((_, worst))) => {
+            format!("{nothing_found}, but {} settings do not guarantee {worst}", which_settings(request))
+        }
+        _ => nothing_found,
+    }
+}
+
+fn which_settings(request: &Request) -> &'static str {
+    if request.bound.is_empty() { "some" } else { "these" }
+}
+
+fn has_shown(simulation: &Simulation, harm: Invariant) -> bool {
+    simulation.models.values().any(|model| model.not_guaranteed.contains(&harm))
+}
+
+/// The guarantees that some path has shown not to hold with its settings, the worst first.
+fn lacking_guarantees(simulation: &Simulation) -> impl Iterator<Item = (Invariant, &'static str)> {
+    GUARANTEES.into_iter().filter(|(harm, _)| has_shown(simulation, *harm))
 }
 
 fn figures(name: &str, model: &Coverage) -> String {

@@ -194,14 +194,18 @@ fn rank(example: &Counterexample) -> Option<usize> {
     GUARANTEES.iter().position(|(invariant, _)| Some(invariant.id()) == example.invariant)
 }
 
+/// An entry of [`GUARANTEES`], and when it does not hold.
+pub(super) fn guarantee_and_limit((invariant, words): (Invariant, &str)) -> String {
+    match when_not_guaranteed(invariant) {
+        Some(when) => format!("{words}, {when}"),
+        None => words.to_owned(),
+    }
+}
+
 /// What the settings do not guarantee, and when, the worst first. Invariants that clients do not notice are only counted.
 fn not_guaranteed(found: &Report, allowed: &[&Counterexample]) -> Vec<String> {
     let worded = allowed.iter().filter_map(|example| rank(example)).map(|nth| GUARANTEES[nth]);
-    let line = |(invariant, words): (Invariant, &str)| match when_not_guaranteed(invariant) {
-        Some(when) => format!("{words}, {when}"),
-        None => words.to_owned(),
-    };
-    let mut all = Vec::from_iter(worded.map(line));
+    let mut all = Vec::from_iter(worded.map(guarantee_and_limit));
     if found.models.iter().any(|model| model.bound.get("acks0").is_some_and(|on| on.is_set())) {
         all.push("that a record sent with acks=0 arrives".to_owned());
     }

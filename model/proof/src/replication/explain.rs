@@ -38,9 +38,11 @@ impl<'a> Explanation<'a> {
             }
             Action::Reassign { .. } => self.calls.push(names.add_replicas, &[v, replicas, m, isr, elr]),
             Action::Configure { .. } => self.calls.push(names.configure, &[v, m, isr, elr]),
-            Action::Fence { .. } | Action::Unfence { .. } | Action::Elect { .. } | Action::ShutDown { .. } => {
-                return self.new_version();
-            }
+            Action::Fence { .. }
+            | Action::Unregister { .. }
+            | Action::Unfence { .. }
+            | Action::Elect { .. }
+            | Action::ShutDown { .. } => return self.new_version(),
             Action::Register { broker, clean, .. } => {
                 let is_last_replica = new.isr == BrokerSet::only(broker);
                 if is_last_replica && self.broker(broker).0.lossy || !self.new_version() {
@@ -52,14 +54,14 @@ impl<'a> Explanation<'a> {
             Action::AlterAgain { broker, nth, .. } => {
                 return self.alter(broker, self.broker(broker).0.copies.get(usize::from(nth)));
             }
-            Action::Crash { broker, .. } | Action::Stop { broker, .. } => {
-                let (b, down) = (broker.into(), self.broker(broker).1);
+            Action::Crash { broker, .. } => self.crash(broker),
+            Action::CutPower { rack, .. } => rack.iter().for_each(|broker| self.crash(broker)),
+            Action::Stop { broker, .. } => {
+                let down = self.broker(broker).1;
                 let (e, c, h) = (or_none(down.log.latest_epoch()), incarnation(down), down.high_watermark as Value);
-                match action {
-                    Action::Crash { keep, .. } => self.calls.push(names.crash, &[b, keep as Value, e, c, h]),
-                    _ => self.calls.push(names.stop, &[b, e, c, h]),
-                }
+                self.calls.push(names.stop, &[broker.into(), e, c, h]);
             }
+            Action::LoseLog { broker, .. } => self.lose_log(broker),
             Action::Apply { broker, .. } => self.learn(broker, false),
             Action::LearnIsr { broker } => self.learn(broker, true),
             Action::Produce { broker, .. } => {
@@ -94,7 +96,8 @@ impl<'a> Explanation<'a> {
             | Action::OutOfOrder { .. }
             | Action::Reject { .. }
             | Action::Duplicate { .. }
-            | Action::Validate { .. } => {}
+            | Action::Validate { .. }
+            | Action::Resume { .. } => {}
         }
         true
     }
@@ -102,6 +105,23 @@ impl<'a> Explanation<'a> {
     /// A broker before and after the step.
     fn broker(&self, id: BrokerId) -> (&'a Broker<PackedLog>, &'a Broker<PackedLog>) {
         (&self.before.model.brokers[usize::from(id)], &self.after.model.brokers[usize::from(id)])
+    }
+
+    fn crash(&mut self, id: BrokerId) {
+        let down = self.broker(id).1;
+        let (n, e) = (down.log.end() as Value, or_none(down.log.latest_epoch()));
+        self.calls.push(self.names.crash, &[id.into(), n, e, incarnation(down), down.high_watermark as Value]);
+    }
+
+    /// A running broker stops cleanly first, which is the worst case: it leaves a proof.
+    fn lose_log(&mut self, id: BrokerId) {
+        let (old, new) = self.broker(id);
+        if old.alive {
+            let last_record = old.log.end().checked_sub(1).and_then(|offset| old.log.record(offset));
+            let e = or_none(last_record.map(|record| record.epoch));
+            self.calls.push(self.names.stop, &[id.into(), e, incarnation(new), 0]);
+        }
+        self.calls.push(self.names.lose_log, &[id.into()]);
     }
 
     /// Explains a new version that changes the leader, or removes members from the ISR or the ELR.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_trace::{Invariant, Kind};
 
+use crate::check::harms::shows_harm;
 use crate::check::subject::{Configuration, Subject};
 use crate::check::violation::{Cause, Repair, Violation};
 use crate::checked::Checked;
@@ -37,6 +38,8 @@ pub(in crate::check) struct Walked {
     pub(in crate::check) checked: Vec<Invariant>,
     /// The possibilities that some path has reached.
     pub(in crate::check) reached: Vec<Invariant>,
+    /// The harms that some path has shown, and that the bound's settings and faults allow.
+    pub(in crate::check) not_guaranteed: Vec<Invariant>,
     /// The shortest failed path of each sort.
     pub(in crate::check) failures: BTreeMap<Sort, FailedPath>,
 }
@@ -80,6 +83,8 @@ struct Paths<'a, M: Checked> {
     model: &'a M,
     walker: Walker<'a, M>,
     followed: u64,
+    /// The harms that no path has shown yet.
+    unseen_harms: Vec<Invariant>,
     /// How many paths have violated each invariant.
     counts: BTreeMap<Invariant, u64>,
     failures: BTreeMap<Sort, FailedPath>,
@@ -90,7 +95,8 @@ impl<M: Checked> Paths<'_, M> {
     fn follow(&mut self, first_steps: &[usize], count: u64) {
         let start = Start::after(self.model, first_steps);
         for _ in 0..count {
-            for (failure, choices) in self.walker.walk(&start, self.batch.random.split(self.followed)) {
+            let mut visit = |state: &M::State| self.unseen_harms.retain(|harm| !shows_harm(self.model, *harm, state));
+            for (failure, choices) in self.walker.walk(&start, self.batch.random.split(self.followed), &mut visit) {
                 self.record(failure, choices);
             }
             self.followed += 1;
@@ -134,13 +140,18 @@ pub(in crate::check) fn walk<M: Checked>(subject: &Subject, batch: &Batch<'_>) -
         |failure| branches && failure != Failure::Recovery || (batch.is_wanted)(invariant_of::<M>(failure));
     let walker = Walker::new(&model, &is_watched);
     let (followed, counts, failures) = Default::default();
-    let mut paths = Paths { batch, model: &model, walker, followed, counts, failures };
+    let mut harms = M::properties_of(&bound);
+    harms.retain(|invariant| invariant.kind() == Kind::Always);
+    harms.extend(model.harmful());
+    harms.retain(|harm| (batch.is_wanted)(*harm));
+    let mut paths = Paths { batch, model: &model, walker, followed, unseen_harms: harms.clone(), counts, failures };
     paths.follow(&[], batch.paths);
     if branches {
         paths.branch();
     }
 
-    let Paths { walker, mut failures, .. } = paths;
+    let Paths { walker, mut failures, unseen_harms, .. } = paths;
+    harms.retain(|harm| !unseen_harms.contains(harm));
     failures.retain(|(invariant, _), _| (batch.is_wanted)(*invariant));
     let mut reached = M::properties_of(&bound);
     reached
@@ -151,7 +162,7 @@ pub(in crate::check) fn walk<M: Checked>(subject: &Subject, batch: &Batch<'_>) -
     }
     let mut checked = [subject.guaranteed(batch.bound), vec![M::CONVERGENCE]].concat();
     checked.retain(|invariant| (batch.is_wanted)(*invariant));
-    Walked { actions, checked, reached, failures }
+    Walked { actions, checked, reached, not_guaranteed: harms, failures }
 }
 
 /// Shrinks a failed path and its bound. In Kafka's model, also finds its cause.

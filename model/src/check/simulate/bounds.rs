@@ -23,7 +23,9 @@ fn draw(subject: &Subject, random: &mut Random) -> Configuration {
     let keys = Vec::from_iter((0..subject.keys.len()).filter(|key| subject.keys[*key].usual_size.is_none()));
     for key in random.some_of(keys, usize::MAX) {
         let value = bound.0[key];
-        let wanted = match (subject.keys[key].fault.is_some(), subject.is_switch(key)) {
+        // A key that needs another one brings a fault along.
+        let adds_fault = subject.keys[key].fault.is_some() || subject.keys[key].needs.is_some();
+        let wanted = match (adds_fault, subject.is_switch(key)) {
             (true, _) if !random.once_in(rarity) => continue,
             (true, true) => 1,
             (true, false) => value + random.one_of(&[1, 1, 2, 2, 3]),

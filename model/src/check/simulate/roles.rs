@@ -37,8 +37,10 @@ impl Simulated for Replication {
     fn role(&self, state: &replication::Packed, action: &replication::Action) -> Role {
         use replication::Action::*;
         match *action {
-            Elect { .. } | Reassign { .. } | Configure { .. } => fault(SERVER),
-            Crash { broker, .. } | ShutDown { broker, .. } => fault(broker),
+            Elect { .. } | Reassign { .. } | Configure { .. } | Unregister { .. } | CutPower { .. } => fault(SERVER),
+            Crash { broker, .. } | ShutDown { broker, .. } | LoseLog { broker, .. } | Resume { broker, .. } => {
+                fault(broker)
+            }
             Fence { broker, .. }
             | Stop { broker, .. }
             | Unfence { broker }

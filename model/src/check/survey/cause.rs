@@ -147,7 +147,8 @@ mod tests {
 
     #[test]
     fn a_reassignment_that_never_completes_is_traced_to_its_lists() {
-        let there_and_back = [("brokers", 1), ("spares", 1), ("reassigns", 2), ("records", 0), ("reads", 0)];
+        let there_and_back =
+            [("brokers", 1), ("spares", 1), ("reassigns", 2), ("records", 0), ("reads", 0), ("elr", 0)];
         let lists = Cause::Known(vec!["broker.reassignment-lists"]);
         assert_eq!(cause(Protocol::Kafka44.rules(), LIMITS, &there_and_back), Some(lists));
     }

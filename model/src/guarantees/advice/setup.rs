@@ -34,6 +34,11 @@ impl Topic {
         self.min_isr.min(self.replicas)
     }
 
+    /// How many crashes and lost disks together the theorem `durability` allows, with acks=all and clean elections.
+    pub fn survived_crashes(&self, elr: bool) -> u32 {
+        if elr { self.effective_min_isr().saturating_sub(1) } else { 0 }
+    }
+
     /// The settings to explore for this topic. They are weaker than the topic's own settings if those would give too
     /// many states.
     pub fn explored(&self, elr: bool) -> Topic {

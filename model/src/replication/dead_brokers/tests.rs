@@ -7,7 +7,7 @@ use crate::engine::liveness::{Fairness, Lasso, Live, search};
 use crate::engine::paths::{Failure, Role, Simulated, Start, Walker};
 use crate::engine::{Explore, Options, explore};
 use crate::random::Random;
-use crate::replication::scopes::BASE;
+use crate::replication::scopes::WITHOUT_ELR;
 use crate::replication::{Action, Bound, Packed, Replication};
 
 /// What a controller fails to do when it fences a broker.
@@ -23,7 +23,7 @@ struct Planted {
 }
 
 fn planted(mistake: Option<Mistake>) -> Planted {
-    Planted { model: Replication::new(Bound { crashes: 1, reads: false, ..BASE }), mistake }
+    Planted { model: Replication::new(Bound { crashes: 1, reads: false, ..WITHOUT_ELR }), mistake }
 }
 
 impl Model for Planted {
@@ -99,7 +99,7 @@ fn failed_recovery(model: &Planted) -> Option<Lasso> {
 
 fn fails_on_a_random_path(model: &Planted) -> bool {
     let (mut walker, random) = (Walker::new(model, &|failure| failure == Failure::Recovery), Random::new(0, ""));
-    (0..200).any(|nth| !walker.walk(&Start::after(model, &[]), random.split(nth)).is_empty())
+    (0..200).any(|nth| !walker.walk(&Start::after(model, &[]), random.split(nth), &mut |_| {}).is_empty())
 }
 
 fn recovers_if_every_broker_restarts(model: &Planted) -> bool {
@@ -142,7 +142,7 @@ const CRASH_OF_THE_LEADER: Action = Action::Crash { broker: 0, keep: 0, high_wat
 #[test]
 fn a_broker_must_restart_if_min_insync_replicas_needs_it() {
     let is_dispensable = |min_isr| {
-        let model = Replication::new(Bound { min_isr, crashes: 1, ..BASE });
+        let model = Replication::new(Bound { min_isr, crashes: 1, ..WITHOUT_ELR });
         model.does_without_dead_brokers(&after(&model, &[CRASH_OF_THE_LEADER]))
     };
     assert!(is_dispensable(2));
@@ -152,7 +152,7 @@ fn a_broker_must_restart_if_min_insync_replicas_needs_it() {
 #[test]
 fn the_last_member_of_the_isr_must_restart_unless_elections_may_be_unclean() {
     let is_dispensable = |unclean| {
-        let model = Replication::new(Bound { brokers: 2, min_isr: 1, unclean, fences: 1, crashes: 1, ..BASE });
+        let model = Replication::new(Bound { brokers: 2, min_isr: 1, unclean, fences: 1, crashes: 1, ..WITHOUT_ELR });
         let follower_leaves = Action::Fence { broker: 1, leader: None };
         model.does_without_dead_brokers(&after(&model, &[follower_leaves, CRASH_OF_THE_LEADER]))
     };
@@ -162,8 +162,15 @@ fn the_last_member_of_the_isr_must_restart_unless_elections_may_be_unclean() {
 
 #[test]
 fn an_unclean_election_of_the_only_new_replica_leaves_its_reassignment_open() {
-    let model =
-        Replication::new(Bound { brokers: 1, spares: 1, min_isr: 1, unclean: true, crashes: 1, reassigns: 1, ..BASE });
+    let model = Replication::new(Bound {
+        brokers: 1,
+        spares: 1,
+        min_isr: 1,
+        unclean: true,
+        crashes: 1,
+        reassigns: 1,
+        ..WITHOUT_ELR
+    });
     let to_the_spare = Action::Reassign { target: Some([1].into_iter().collect()), leader: None };
     let mut state = after(&model, &[CRASH_OF_THE_LEADER, to_the_spare]);
     while let Some(action) = model.fair_step(&state).filter(|_| !model.has_recovered(&state)) {

@@ -182,15 +182,22 @@ impl KafkaReplication {
         }
     }
 
+    /// Notes where in the metadata log a broker that goes down will continue.
+    fn go_down(&self, shared: &Packed, own: &mut OwnState, broker: BrokerId) -> Option<()> {
+        let applied = shared.broker(broker)?.applied.filter(|_| self.shared.bound.early_starts);
+        let resumes_at = applied.map(|index| index as u8).or(own.of(broker).resumes_at);
+        *own.of(broker) = OwnBroker { resumes_at, ..OwnBroker::default() };
+        Some(())
+    }
+
     /// Takes a shared action, and leaves the state without its normal form.
     pub(super) fn take_shared(&self, state: &mut KafkaState, action: Action) -> Option<()> {
         let (KafkaState { shared, own, .. }, config) = (state, &self.shared.config);
         match action {
-            Action::Crash { broker, .. } | Action::Stop { broker, .. } => {
-                let applied = shared.broker(broker)?.applied.filter(|_| self.shared.bound.early_starts);
-                let resumes_at = applied.map(|index| index as u8).or(own.of(broker).resumes_at);
-                *own.of(broker) = OwnBroker { resumes_at, ..OwnBroker::default() };
+            Action::Crash { broker, .. } | Action::Stop { broker, .. } | Action::LoseLog { broker, .. } => {
+                self.go_down(shared, own, broker)?;
             }
+            Action::CutPower { rack, .. } => rack.iter().try_for_each(|broker| self.go_down(shared, own, broker))?,
             Action::Register { broker, .. } => own.of(broker).awaits_epoch = self.shared.bound.early_starts,
             Action::Unfence { broker } => own.of(broker).awaits_epoch = false,
             Action::Apply { broker, index } => {
@@ -265,11 +272,11 @@ mod tests {
     use crate::engine::Explore as _;
     use crate::random_paths;
     use crate::replication::Bound;
-    use crate::replication::scopes::BASE;
+    use crate::replication::scopes::WITHOUT_ELR;
 
     #[test]
     fn each_listed_action_is_possible_and_its_state_can_be_packed() {
-        let base = Bound { crashes: 2, lossy: 1, configures: 2, elections: 2, shrinks: 1, orphans: 1, ..BASE };
+        let base = Bound { crashes: 2, lossy: 1, configures: 2, elections: 2, shrinks: 1, orphans: 1, ..WITHOUT_ELR };
         let model = KafkaReplication::new(Bound { early_starts: true, late_configs: true, reorders: 1, ..base });
         random_paths::each_action(&model, |state, action| {
             let (next, mut bytes) = (model.next_state(state, action).expect("the action is possible"), Vec::new());

@@ -148,6 +148,7 @@ fn add_broker(label: &mut Label, state: &Packed, m: usize, live: LiveEpochs, ran
         b.alive,
         b.lossy,
         b.clean,
+        b.unregistered,
         b.beats_on,
         b.incarnation == registered,
         b.applied.is_some(),

@@ -67,8 +67,10 @@ fn present_and_coming_members(state: &Packed, leader: BrokerId) -> BrokerSet {
 fn may_be_elected_again(state: &Packed, broker: BrokerId, config: &Config) -> bool {
     let (now, budget, used) = (state.controller(), &config.budget, &state.used);
     let (elections, fences) = (budget.elections - used.elections, budget.fences - used.fences);
-    let departures =
-        (budget.crashes - used.crashes) + (budget.stops - used.stops) + (budget.shutdowns - used.shutdowns);
+    let stops = (budget.crashes - used.crashes) + (budget.stops - used.stops) + (budget.shutdowns - used.shutdowns);
+    let lost_logs = (budget.empty_disks - used.empty_disks) + (budget.failed_dirs - used.failed_dirs);
+    let outages = u32::from(config.racks > 0 && used.powered_off == 0);
+    let departures = stops + lost_logs + outages + (budget.unregisters - used.unregisters);
     // Such a broker can lose the leadership without a further fault.
     let is_leaving = |m: BrokerId| {
         let b = &state.brokers[usize::from(m)];

@@ -1,14 +1,16 @@
-//! Consumers: they read from the leader or a follower, and ask a new leader whether its log contains what they have
-//! read.
+//! Consumers: they read from the leader or a follower, ask a new leader whether its log contains what they have read,
+//! and resume from committed offsets.
 
 use bellwether_trace::Rule;
 
 use super::leader::lengthen;
-use super::{allowed, guard, leading, me, require};
-use crate::replication::action::{Config, Refusal, Rules};
+use super::{allowed, guard, in_budget, leading, me, require};
+use crate::replication::action::{Config, OffsetReset, Refusal, Rules};
 use crate::replication::guards::{self, Position};
-use crate::replication::log::{Log, Offset};
+use crate::replication::log::{Log, Offset, Record};
 use crate::replication::state::{BrokerId, Consumer, State};
+
+const NO_CONSUMER: Refusal = Refusal { rule: None, why: "there is no consumer whose reads are tracked" };
 
 /// A replica returns records up to `end`. (`Partition.fetchRecords`)
 pub(super) fn read<L: Log>(
@@ -64,19 +66,67 @@ fn position<L: Log>(consumer: &Consumer<L>, log: &L) -> Option<Position> {
 
 pub(super) fn validate<L: Log>(state: &mut State<L>, broker: BrokerId, config: &Config) -> Result<(), Refusal> {
     let view = leading(state, broker)?;
-    let nobody = Refusal { rule: None, why: "there is no consumer whose reads are tracked" };
-    let mut consumer = state.consumer.clone().ok_or(nobody)?;
+    let mut consumer = state.consumer.clone().ok_or(NO_CONSUMER)?;
     require(
         view.leader_epoch > consumer.epoch,
         "the consumer has already validated its position in this leader epoch",
     )?;
     consumer.epoch = view.leader_epoch;
     let log = &me(state, broker).log;
-    if position(&consumer, log).is_some_and(|position| guards::may_keep_position(config.rules, position).is_err())
-        && let Some(to) = reset(&consumer, log, config.rules)
-    {
+    if let Some(to) = truncated_to(&consumer, log, config.rules) {
         consumer.log = log.slice(0, to);
     }
     state.consumer = Some(consumer);
+    Ok(())
+}
+
+/// Like [`reset`], but None if the rules let the consumer keep a position that is not valid.
+fn truncated_to<L: Log>(consumer: &Consumer<L>, log: &L, rules: Rules) -> Option<Offset> {
+    position(consumer, log).filter(|position| guards::may_keep_position(rules, *position).is_err())?;
+    reset(consumer, log, rules)
+}
+
+fn records<L: Log>(log: &L, end: Offset) -> impl Iterator<Item = Record> {
+    (0..end).filter_map(|offset| log.record(offset))
+}
+
+/// A new consumer starts from a committed offset, which may be any position that its predecessor has had.
+///
+/// With the commit's leader epoch, it validates the offset as a running consumer does. Without that epoch, it notices
+/// only an offset beyond the end of the log. If the log was truncated and has grown again, it reads on in silence.
+pub(super) fn resume<L: Log>(
+    state: &mut State<L>,
+    broker: BrokerId,
+    committed: Offset,
+    config: &Config,
+) -> Result<(), Refusal> {
+    let view = leading(state, broker)?;
+    let predecessor = state.consumer.as_ref().ok_or(NO_CONSUMER)?;
+    require(view.leader_epoch >= predecessor.epoch, "the consumer's metadata is older than its predecessor's")?;
+    let last_read = committed.checked_sub(1).and_then(|offset| predecessor.log.record(offset));
+    let last_read = last_read.ok_or(Refusal { rule: None, why: "the consumer has not read up to this offset" })?;
+    in_budget(state.used.resumes, 1, config.budget.resumes)?;
+
+    let leader = me(state, broker);
+    let mut consumer = Consumer { log: predecessor.log.slice(0, committed), epoch: view.leader_epoch };
+    let reset_to = if config.commits_epoch {
+        truncated_to(&consumer, &leader.log, config.rules)
+    } else {
+        let by_policy = if config.offset_reset == OffsetReset::Latest { leader.high_watermark } else { 0 };
+        (committed > leader.log.end()).then_some(by_policy)
+    };
+    require(reset_to.is_none() || config.offset_reset != OffsetReset::None, "the consumer fails, and reads nothing")?;
+    let start = reset_to.unwrap_or(committed);
+
+    let was_read = |record: &Record| records(&predecessor.log, predecessor.log.end()).any(|read| read.id == record.id);
+    let first_skipped = records(&leader.log, start).find(|record| !was_read(record));
+    // The consumer now takes the leader's log for the history that it has read.
+    if reset_to.is_some() || !config.commits_epoch {
+        consumer.log = leader.log.slice(0, start);
+    }
+    state.consumer = Some(consumer);
+    state.used.resumes += 1;
+    state.used.skipped |= u32::from(first_skipped.is_some());
+    state.used.skipped_older |= u32::from(first_skipped.is_some_and(|record| record.epoch < last_read.epoch));
     Ok(())
 }

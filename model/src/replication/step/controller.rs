@@ -132,8 +132,8 @@ pub(super) fn commit<L: Log>(state: &mut State<L>, mut entry: MetaEntry, costs: 
     if costs.unclean {
         state.used.unclean = 1;
     }
-    // The last known leader has every committed record, unless a crash has lost records.
-    if costs.last_known && state.used.lossy > 0 {
+    // The last known leader has every committed record, unless a fault has lost records.
+    if costs.last_known && state.used.lost_copies(config) > 0 {
         state.used.standing = 1;
     }
 }
@@ -229,6 +229,12 @@ fn depart(
     }
 }
 
+/// Whether the controller accepts the broker's proof of a clean stop. The proof is a broker epoch, and Kafka forgets
+/// that epoch when the broker is unregistered.
+pub fn proves_clean_stop<L>(broker: &Broker<L>, config: &Config) -> bool {
+    broker.clean && (!broker.unregistered || config.rules.holds(Rule::RegistrationAfterUnregister))
+}
+
 pub(super) fn register<L: Log>(
     state: &mut State<L>,
     broker: BrokerId,
@@ -237,12 +243,13 @@ pub(super) fn register<L: Log>(
     config: &Config,
 ) -> Result<(), Refusal> {
     let b = me(state, broker);
-    let lost = b.lossy;
+    let lost = b.lossy && state.used.lost_copies(config) > 0;
+    let is_proven = proves_clean_stop(b, config);
     let mut entry = *state.controller();
     require(b.alive, "the broker is down")?;
     require(b.incarnation > entry.incarnations[usize::from(broker)], "this incarnation has already registered")?;
-    allowed(guards::may_register(config.rules, clean, b.clean), "the broker cannot prove a clean shutdown")?;
-    require(clean || !b.clean, "the broker proves a clean shutdown")?;
+    allowed(guards::may_register(config.rules, clean, is_proven), "the broker cannot prove a clean shutdown")?;
+    require(clean || !is_proven, "the broker proves a clean shutdown")?;
     entry.incarnations[usize::from(broker)] = b.incarnation;
     entry.stopping = entry.stopping.without(broker);
     // The broker may have restarted before its session expired, so that it was never fenced. It may also have lost
@@ -251,12 +258,16 @@ pub(super) fn register<L: Log>(
     let departure = if clean { Departure::Whole } else { Departure::Unclean };
     let costs = depart(&mut entry, broker, leader, departure, leaves, config)?;
     // The only member of the ISR returns without some of its records, and those records may exist on no other replica.
-    if lost && entry.isr == BrokerSet::only(broker) && !config.elr {
+    // The same goes for the only eligible replica, if it has lost its log but kept its proof of a clean stop.
+    let is_last_in_sync = !config.elr && entry.isr == BrokerSet::only(broker);
+    let is_last_eligible = clean && entry.isr.is_empty() && entry.elr == BrokerSet::only(broker);
+    if lost && (is_last_in_sync || is_last_eligible) {
         state.used.standing = 1;
     }
     let b = me_mut(state, broker);
     b.lossy = false;
     b.clean = false;
+    b.unregistered = false;
     commit(state, entry, costs, config);
     Ok(())
 }
@@ -267,13 +278,46 @@ pub(super) fn fence<L: Log>(
     leader: Option<BrokerId>,
     config: &Config,
 ) -> Result<(), Refusal> {
-    let mut entry = *state.controller();
+    let entry = state.controller();
     require(!entry.fenced.contains(broker), "the broker is already fenced")?;
     // The second step of a controlled shutdown is not a fault.
     let alive = me(state, broker).alive && !entry.stopping.contains(broker);
     if alive {
         in_budget(state.used.fences, 1, config.budget.fences)?;
     }
+    end_session(state, broker, leader, config)?;
+    state.used.fences += u32::from(alive);
+    Ok(())
+}
+
+/// UnregisterBroker. For the partition, this is the same as fencing. (`ReplicationControlManager.unregisterBroker`)
+pub(super) fn unregister<L: Log>(
+    state: &mut State<L>,
+    broker: BrokerId,
+    leader: Option<BrokerId>,
+    config: &Config,
+) -> Result<(), Refusal> {
+    require(!me(state, broker).unregistered, "the broker is not registered")?;
+    in_budget(state.used.unregisters, 1, config.budget.unregisters)?;
+    if state.controller().fenced.contains(broker) {
+        require(leader.is_none(), "the broker did not lead, so there is no election")?;
+    } else {
+        end_session(state, broker, leader, config)?;
+    }
+    state.used.unregisters += 1;
+    let b = me_mut(state, broker);
+    b.unregistered = true;
+    b.beats_on = false;
+    Ok(())
+}
+
+fn end_session<L: Log>(
+    state: &mut State<L>,
+    broker: BrokerId,
+    leader: Option<BrokerId>,
+    config: &Config,
+) -> Result<(), Refusal> {
+    let mut entry = *state.controller();
     let costs = if config.rules.holds(Rule::FencingLeavesIsr) {
         depart(&mut entry, broker, leader, Departure::Whole, true, config)?
     } else {
@@ -282,7 +326,6 @@ pub(super) fn fence<L: Log>(
         ElectionCost::default()
     };
     commit(state, entry, costs, config);
-    state.used.fences += u32::from(alive);
     Ok(())
 }
 
@@ -290,6 +333,7 @@ pub(super) fn fence<L: Log>(
 fn heartbeat<'a, L: Log>(b: &'a Broker<L>, now: &MetaEntry, broker: BrokerId) -> Result<&'a Broker<L>, Refusal> {
     require(b.alive, "the broker is down")?;
     require(b.incarnation == now.incarnations[usize::from(broker)], "this incarnation has not registered")?;
+    require(!b.unregistered, "the broker was unregistered")?;
     Ok(b)
 }
 

@@ -31,6 +31,7 @@ pub(in crate::replication) fn may_serve<L: Log>(
     | Action::Reject { broker }
     | Action::Read { broker, .. }
     | Action::Validate { broker }
+    | Action::Resume { broker, .. }
     | Action::Receive { leader: broker, .. }) = *action
     else {
         return Ok(());

@@ -2,6 +2,7 @@
 
 use bellwether_trace::Rule;
 
+use super::disk::flushed_end;
 use super::leader::lengthen;
 use super::{allowed, guard, in_budget, me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
@@ -20,22 +21,41 @@ pub(super) fn crash<L: Log>(
     let lossy = u32::from(keep < b.log.end());
     require(b.alive, "the broker is down")?;
     require(keep <= b.log.end(), "a crash adds no records")?;
+    require(keep >= flushed_end(state, broker, config), "a crash loses no records that are flushed")?;
     require(high_watermark <= keep, "the recovered high watermark is above the recovered log end")?;
     in_budget(state.used.crashes, 1, config.budget.crashes)?;
     in_budget(state.used.lossy, lossy, config.budget.lossy)?;
     state.used.crashes += 1;
     state.used.lossy += lossy;
-    let b = me_mut(state, broker);
-    b.lossy |= lossy > 0;
-    b.clean = false;
-    b.log.truncate(keep);
-    go_down(state, broker, high_watermark, config);
+    end_uncleanly(state, broker, keep, high_watermark, config);
     Ok(())
 }
 
-/// A clean shutdown, which loses nothing. The broker writes its broker epoch into a marker file as proof. A broker
-/// that has not registered has no epoch of its own. But it has not changed its log either, so the proof with which it
+/// The effect of a crash on the broker, which keeps its log up to `keep`.
+pub(super) fn end_uncleanly<L: Log>(
+    state: &mut State<L>,
+    broker: BrokerId,
+    keep: Offset,
+    high_watermark: Offset,
+    config: &Config,
+) {
+    let b = me_mut(state, broker);
+    b.lossy |= keep < b.log.end();
+    b.clean = false;
+    b.log.truncate(keep);
+    go_down(state, broker, high_watermark, config);
+}
+
+/// Whether a running broker that stops cleanly leaves proof of that: a marker file with its broker epoch. A broker that
+/// has not registered has no epoch of its own. But it has not changed its log either, so the proof with which it
 /// started is still true.
+pub(super) fn stop_leaves_proof<L: Log>(state: &State<L>, broker: BrokerId, config: &Config) -> bool {
+    let b = me(state, broker);
+    let registered = state.controller().incarnations[usize::from(broker)] == b.incarnation;
+    registered || b.clean && config.rules.holds(Rule::RegistrationKeepsProof)
+}
+
+/// A clean shutdown, which loses nothing.
 pub(super) fn stop<L: Log>(
     state: &mut State<L>,
     broker: BrokerId,
@@ -46,28 +66,29 @@ pub(super) fn stop<L: Log>(
     require(b.alive, "the broker is down")?;
     require(high_watermark <= b.log.end(), "the recovered high watermark is above the recovered log end")?;
     let registered = state.controller().incarnations[usize::from(broker)] == b.incarnation;
-    // The end of a controlled shutdown is not a fault.
+    // The end of a controlled shutdown is not a fault. Nor is the stop that lets an unregistered broker return.
     let is_handing_over = registered && state.controller().stopping.contains(broker);
-    if !is_handing_over {
+    if !is_handing_over && !state.is_excluded(broker) {
         in_budget(state.used.stops, 1, config.budget.stops)?;
         state.used.stops += 1;
     }
+    let has_proof = stop_leaves_proof(state, broker, config);
     let b = me_mut(state, broker);
-    b.clean = registered || b.clean && config.rules.holds(Rule::RegistrationKeepsProof);
+    b.clean = has_proof;
     // Recovery drops epochs without records at the end of the log, as after a crash (LogLoader).
     b.log.truncate(b.log.end());
     go_down(state, broker, high_watermark, config);
     Ok(())
 }
 
-fn go_down<L: Log>(state: &mut State<L>, broker: BrokerId, high_watermark: Offset, config: &Config) {
+pub(super) fn go_down<L: Log>(state: &mut State<L>, broker: BrokerId, high_watermark: Offset, config: &Config) {
     let registered = state.controller().incarnations[usize::from(broker)] == me(state, broker).incarnation;
     keep_orphans(state, broker, config);
     let b = me_mut(state, broker);
     b.alive = false;
     b.high_watermark = high_watermark;
     if registered {
-        b.beats_on = config.budget.beats > 0 && b.applied.is_some();
+        b.beats_on = config.budget.beats > 0 && b.applied.is_some() && !b.unregistered;
     }
     b.forget_volatile();
     // The broker's requests may still arrive. The requests to it, the fetches in its purgatory and the responses to it

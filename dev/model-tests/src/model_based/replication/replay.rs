@@ -11,7 +11,7 @@ use bellwether_core::{
     AcceptedIsr, Action, AlterPartition, BatchSender, ConfigChange, ConsumerFetch, Controller, ControllerConfig,
     CreateTopic, Cut, Effects, Heartbeat, IncomingFetch, LeaderResponse, Lifecycle, LifecycleInput, OutgoingFetch,
     Partition, PartitionDelta, Recovered, Registration, ReplicaFetchResult, Rules, Shell, Token, TopicDefaults,
-    clean_stop_proof,
+    clean_stop_proof, proof_at_start,
 };
 use bellwether_log::{EpochCache, ProducerStates};
 use bellwether_trace::{
@@ -139,6 +139,7 @@ impl DrivenCluster {
             Event::Create { .. }
             | Event::Register { .. }
             | Event::Fence { .. }
+            | Event::Unregister { .. }
             | Event::Unfence { .. }
             | Event::ShutDown { .. }
             | Event::Reassign { .. }
@@ -162,7 +163,10 @@ impl DrivenCluster {
         let before = self.brokers.remove(&node);
         let proof =
             |b: &Broker| clean_stop_proof(self.rules, b.lifecycle.broker_epoch().unwrap_or(-1), b.previous_epoch);
-        let previous_epoch = before.as_ref().filter(|_| clean).map_or(-1, proof);
+        let marker = before.as_ref().filter(|_| clean).map(proof);
+        let end_at_stop = before.as_ref().and_then(|b| b.log.last()).map_or(0, BatchHeader::next_offset);
+        let has_all_logs = recovered.map_or(0, |log| log.log_end) == end_at_stop;
+        let previous_epoch = proof_at_start(self.rules, marker, has_all_logs).unwrap_or(-1);
         let former = before.as_ref().map(|b| b.lifecycle.broker_epoch().unwrap_or(b.former_epoch));
         let mut broker = Broker {
             lifecycle,
@@ -262,6 +266,10 @@ impl DrivenCluster {
             Event::Fence { broker, changes, .. } => {
                 controller.prefer(changes.first().and_then(|c| c.state.leader));
                 controller.fence(*broker).events
+            }
+            Event::Unregister { broker, .. } => {
+                let decisions = controller.unregister(*broker).map_err(|error| format!("{error:?}"))?;
+                decisions.into_iter().flat_map(|decision| decision.events).collect()
             }
             Event::Unfence { broker, .. } => {
                 let broker_epoch = controller.image().broker(*broker).map_or(-1, |b| b.broker_epoch);

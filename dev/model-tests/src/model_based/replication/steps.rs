@@ -64,6 +64,7 @@ impl Path {
                 let node = self.partitions[place].1.node(broker);
                 self.take_for_broker(node, action);
             }
+            Action::Unregister { broker, leader } => self.unregister(place, broker, leader),
             Action::Configure { min_isr, unclean } => self.configure(min_isr, unclean, action),
             Action::Crash { broker, keep: wanted, high_watermark: checkpoint } => {
                 let scripted = self.plan.steps == 0;
@@ -90,6 +91,10 @@ impl Path {
                     let stop = Action::Stop { broker, high_watermark };
                     advance(state, &stop, &self.config).expect("a running broker can stop");
                 }
+            }
+            Action::LoseLog { .. } => {
+                advance(&mut self.partitions[place].2, &action, &self.config)
+                    .expect("the step was found to be possible");
             }
             Action::Restart { broker } => {
                 let node = self.partitions[place].1.node(broker);
@@ -187,6 +192,20 @@ impl Path {
         self.decide_for(steps, metadata_offset, event);
     }
 
+    /// Unregisters a broker. A trace shows that as two steps, of which the first fences the broker.
+    fn unregister(&mut self, place: usize, broker: BrokerId, leader: Option<BrokerId>) {
+        let (_, names, state) = &self.partitions[place];
+        let node = names.node(broker);
+        if !state.controller().fenced.contains(broker) {
+            self.take_for_broker(node, Action::Fence { broker, leader });
+        }
+        for (_, names, state) in &mut self.partitions {
+            let Some(broker) = names.replica(node) else { continue };
+            advance(state, &Action::Unregister { broker, leader: None }, &self.config).expect("the broker is fenced");
+        }
+        self.decide(Event::Unregister { broker: node, metadata_offset: self.nodes.metadata_end() + 1 });
+    }
+
     /// Takes a controller step that changes several partitions, with the new state of each.
     fn decide_for(&mut self, steps: Vec<(usize, State<EpochRuns>)>, metadata_offset: i64, event: Event) {
         self.decide(event);
@@ -235,6 +254,9 @@ fn actor(action: &Action) -> BrokerId {
         | Action::Read { broker, .. }
         | Action::Delete { broker, .. }
         | Action::Validate { broker }
+        | Action::Resume { broker, .. }
+        | Action::LoseLog { broker, .. }
+        | Action::Unregister { broker, .. }
         | Action::ProposeIsr { broker, .. }
         | Action::LearnIsr { broker }
         | Action::Register { broker, .. }
@@ -244,6 +266,8 @@ fn actor(action: &Action) -> BrokerId {
         | Action::AlterPartition { broker, .. }
         | Action::AlterAgain { broker, .. }
         | Action::Elect { leader: broker, .. } => broker,
-        Action::Reassign { .. } | Action::Configure { .. } => unreachable!("no broker takes this step"),
+        Action::Reassign { .. } | Action::Configure { .. } | Action::CutPower { .. } => {
+            unreachable!("no single broker takes this step")
+        }
     }
 }

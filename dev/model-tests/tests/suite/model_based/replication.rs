@@ -39,9 +39,11 @@ fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
     }));
     println!("{:?}, {deletes} deletions", coverage.actions);
     assert_eq!(coverage.missing_actions(), [""; 0]);
-    // The coverage counts neither of these actions. The first is a step of a consumer, which neither a trace nor the
-    // core has.
-    assert_eq!(replication::Action::UNTRACED, ["validate", "delete"]);
+    // The coverage counts none of these actions. Neither a trace nor the core has the steps of a consumer, and the
+    // faults count as crashes or fencing.
+    let (of_consumers, deletion) = (["validate", "resume"], ["delete"]);
+    let faults = ["empty-disk", "fail-directory", "delete-log", "cut-power", "unregister"];
+    assert_eq!(replication::Action::UNTRACED[..], [&of_consumers[..], &deletion, &faults].concat());
     assert!(deletes > 0);
 }
 

@@ -90,7 +90,7 @@ fn an_unregistered_broker_leads_nothing_and_leaves_the_cluster() {
     let mut fixture = Fixture::new(Rules::all());
     let epoch = fixture.epoch(1);
     let events = unregister(&mut fixture, 1);
-    assert!(matches!(events.as_slice(), [Event::Fence { broker: 1, .. }]), "{events:?}");
+    assert!(matches!(events[..], [Event::Fence { broker: 1, .. }, Event::Unregister { broker: 1, .. }]), "{events:?}");
     let image = fixture.controller.image();
     assert_eq!(image.brokers().keys().copied().collect::<Vec<_>>(), [2, 3]);
     assert_eq!(image.partition(TP).map(|p| (p.leader, p.isr.clone())), Some((Some(2), vec![2, 3])));
