@@ -53,7 +53,8 @@ fn all_theorems_are_proved_and_say_what_they_leave_out() {
         assert!(theorem["assumes"][0].is_string() && theorem["obligations"].as_u64() > Some(50), "{theorem}");
     }
     for (theorem, assumed) in [
-        (0, "or was removed by cancelling a reassignment"),
+        (0, "or was removed by a cancelled reassignment"),
+        (0, "brokers that crash or lose a disk before the ISR is large enough again must together be fewer than"),
         (0, "The refusal of an AlterPartition reaches the leader at most once"),
         (2, "KIP-848: a client commits only partitions that it reads"),
         (2, "Classic: a client commits only partitions that it reads"),

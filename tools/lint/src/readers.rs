@@ -89,7 +89,7 @@ pub(crate) fn read_the_rest(repository: &Repository, found: &mut Found) {
     server_properties::read(repository, found);
     plain_client::read(repository, found);
     leftovers::read(repository, found);
-    found.unread.extend(repository.documents().filter_map(|document| key_hidden_by_mark(document)));
+    found.unread.extend(repository.documents().filter_map(key_hidden_by_mark));
 }
 
 /// Apache Kafka reads its properties as Latin-1, so a byte-order mark becomes a part of the first key.
