@@ -86,7 +86,7 @@ fn two_appends_wake_a_fetch_that_needs_the_second() {
     explore("two_appends_wake_a_fetch_that_needs_the_second", "deadlock", || {
         let place = Arc::new(Mutex::new(Place::default()));
         let other = place.clone();
-        let waiter = thread::spawn(move || fetch(&other, 1, 0));
+        let waiter = thread::spawn(move || fetch(&other, 1));
         for _ in 0..2 {
             let mut place = place.lock().unwrap();
             place.end += 1;

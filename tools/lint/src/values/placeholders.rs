@@ -183,7 +183,7 @@ pub(crate) fn reference(value: &str) -> Option<(&str, Option<&str>)> {
     (is_one && is_name).then_some((name, default))
 }
 
-/// The value that the default of a [`reference`] gives. `${NAME:-1}` means 1 in a shell, and -1 in Spring.
+/// The value that the default of a [`reference()`] gives. `${NAME:-1}` means 1 in a shell, and -1 in Spring.
 pub(crate) fn default_value(default: &str, is_shell: Option<bool>) -> Option<&str> {
     match default.strip_prefix(['-', '=']) {
         Some(rest) if default.starts_with('-') && rest.parse::<u64>().is_ok() && !is_shell? => Some(default),
