@@ -137,6 +137,9 @@ impl ControlService {
     fn parts(&self, kind: OnNode, nodes: &[NodeId], values: &Values) -> Result<Vec<NodeFault>, Error> {
         Ok(match kind {
             OnNode::Stop => vec![NodeFault::Stop],
+            OnNode::Kill if values.flag("lose_disk") && values.flag("lose_unflushed") => {
+                return Err(Error::Invalid("lose_disk and lose_unflushed exclude each other".into()));
+            }
             OnNode::Kill if values.flag("lose_disk") => vec![NodeFault::LostDisk],
             OnNode::Kill if values.flag("lose_unflushed") => vec![NodeFault::PowerCut],
             OnNode::Kill => vec![NodeFault::Kill],

@@ -111,6 +111,13 @@ fn an_unknown_rack_is_refused_with_the_list_of_racks() {
 }
 
 #[test]
+fn a_kill_with_both_losses_is_refused() {
+    let both = json!({"kind": "kill", "node": 1, "lose_disk": true, "lose_unflushed": true});
+    let (status, body) = cluster(1, SHORT, "").call("POST", "/faults", both);
+    assert_eq!((status, &body["error"]), (400, &json!("lose_disk and lose_unflushed exclude each other")));
+}
+
+#[test]
 fn a_leader_that_returns_with_an_empty_disk_copies_the_records_again() {
     let kafka = cluster(3, SHORT, "-c min.insync.replicas=2 --topic t:1:3");
     write(&kafka, "kept");
