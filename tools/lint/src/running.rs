@@ -9,12 +9,10 @@ use bellwether_model::guarantees::advice::{Log, Topic};
 
 use crate::command_config;
 use crate::place::{abbreviated, printable};
-use crate::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN};
+use crate::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN, ZOOKEEPER};
 use crate::settings::{Entry, Notes, Origin};
 use crate::storage::{self, FLUSH, RETENTION_BYTES, RETENTION_MS, Storage, UNREAD_RECORDS};
 use crate::version::Version;
-
-const ROLES: &str = "process.roles";
 
 /// The settings of a running cluster.
 pub(crate) struct Cluster {
@@ -71,9 +69,9 @@ async fn read_brokers(client: &Client, notes: &mut Notes) -> anyhow::Result<Serv
 
 /// Whether a controller may be a process of its own. No broker shows the settings in such a controller's file.
 async fn has_other_controllers(client: &Client) -> anyhow::Result<bool> {
-    let brokers = client.broker_configs(&[ROLES]).await?;
-    // With ZooKeeper, brokers have no roles, and one of them is the controller.
-    if brokers.values().all(|configs| configs.get(ROLES).is_none_or(String::is_empty)) {
+    let brokers = client.broker_configs(&[ZOOKEEPER]).await?;
+    // With ZooKeeper, one of the brokers is the controller. A cluster that hides this setting may use KRaft.
+    if brokers.values().all(|configs| configs.get(ZOOKEEPER).is_some_and(|address| !address.is_empty())) {
         return Ok(false);
     }
     let quorum = client.describe_quorum().await;
