@@ -106,7 +106,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { brokers: 2, min_isr: 1, shrinks: 1, configures: 1, ..SAFE },
         Bound { brokers: 2, crashes: 1, lossy: 1, shrinks: 1, elections: 1, forced: true, ..WITHOUT_ELR },
         // A disk is lost, in each of the three ways, while another broker restarts.
-        Bound { failed_dirs: 1, stops: 2, reads: false, ..BASE },
+        Bound { brokers: 2, failed_dirs: 1, stops: 2, reads: false, ..BASE },
         Bound { brokers: 2, missing_logs: 1, stops: 2, ..BASE },
         Bound { brokers: 2, empty_disks: 1, crashes: 1, ..BASE },
         // A broker is unregistered, and the other one loses its disk.
@@ -131,6 +131,8 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 2, shrinks: 1, ..SAFE },
         Bound { records: 2, crashes: 2, ..SAFE },
         Bound { records: 3, ..SAFE },
+        // A directory fails while the two other brokers restart.
+        Bound { failed_dirs: 1, stops: 2, reads: false, ..BASE },
         // Five brokers with min.insync.replicas=3 survive two crashes that lose records.
         Bound { brokers: 5, min_isr: 3, crashes: 2, lossy: 2, ..SAFE },
         // Reassignments; a late fetch among three brokers; requests that arrive twice.
