@@ -3,7 +3,7 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use bellwether_core::{MetadataImage, Millis, Permit, Quorum};
+use bellwether_core::{MetadataImage, Millis, Partition, Permit, Quorum};
 use bellwether_sync::Notifier;
 use bellwether_trace::TopicPartition;
 use bellwether_wire::{Batch, ResponseError};
@@ -48,7 +48,14 @@ impl MachineLog for ControllerLog {
 
     /// If a batch cannot be written, the log is unchanged. The controller then undoes its decision, and the disk may
     /// have room by the next request.
-    fn append(&self, _now: Millis, epoch: i32, batch: Batch, _: Option<&Permit>) -> Result<(i64, i64), ResponseError> {
+    fn append(
+        &self,
+        _now: Millis,
+        epoch: i32,
+        batch: Batch,
+        _permit: Option<&Permit>,
+        _acks: fn(&Partition) -> i16,
+    ) -> Result<(i64, i64), ResponseError> {
         let end = self.quorum.step(|quorum, _, fx| quorum.append(epoch, batch, fx));
         // The high watermark of a later epoch says nothing about this batch.
         let committed = self.watch(epoch, None).map_or(self.replayed, |(_, _, high_watermark)| high_watermark);

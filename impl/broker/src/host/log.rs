@@ -47,6 +47,7 @@ pub(crate) trait MachineLog: Send + Sync + 'static {
         epoch: i32,
         batch: Batch,
         permit: Option<&Permit>,
+        acks: fn(&Partition) -> i16,
     ) -> Result<(i64, i64), ResponseError>;
 
     /// The current metadata, locked until the result is dropped.
@@ -89,6 +90,7 @@ impl MachineLog for Led {
         epoch: i32,
         batch: Batch,
         permit: Option<&Permit>,
+        acks: fn(&Partition) -> i16,
     ) -> Result<(i64, i64), ResponseError> {
         let batch = match self.topic {
             CoordinatorTopic::Offsets if self.metadata.runtime.config.release() < Release::V4_1 => {
@@ -99,10 +101,6 @@ impl MachineLog for Led {
         if batch.bytes.len() > self.replica.settings().admission.max_bytes {
             return Err(ResponseError::MessageTooLarge);
         }
-        let acks = match self.topic {
-            CoordinatorTopic::Offsets | CoordinatorTopic::Shares => Partition::acks_of_coordinator,
-            CoordinatorTopic::Transactions => |_: &Partition| -1,
-        };
         self.replica.append_own(now, epoch, batch, permit, acks)
     }
 

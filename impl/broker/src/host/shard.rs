@@ -426,7 +426,7 @@ where
         if has_generation {
             batch = latest_generation::move_to_header(&batch).map_err(|_| ResponseError::UnknownServerError)?;
         }
-        self.log.append(now, self.epoch, batch, permit)
+        self.log.append(now, self.epoch, batch, permit, M::acks)
     }
 }
 

@@ -414,6 +414,10 @@ impl Machine for GroupCoordinator {
     type Request = GroupRequest;
     type Response = GroupResponse;
 
+    fn acks(partition: &crate::Partition) -> i16 {
+        partition.acks_of_coordinator()
+    }
+
     fn refuse(request: &GroupRequest, error: ResponseError) -> GroupResponse {
         request.refuse(error)
     }

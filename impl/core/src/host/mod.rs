@@ -21,7 +21,7 @@ use bellwether_trace::Event;
 use bellwether_wire::ResponseError;
 use bytes::Bytes;
 
-use crate::{Millis, StepContext, Token};
+use crate::{Millis, Partition, StepContext, Token};
 
 /// How soon a timer's work is retried if its records cannot be appended (`CoordinatorTimerImpl`).
 pub(crate) const TRY_AGAIN: Millis = 500;
@@ -59,6 +59,11 @@ pub trait Machine: Sized {
 
     /// The response that refuses a request with this error, for when no machine is there to handle it.
     fn refuse(request: &Self::Request, error: ResponseError) -> Self::Response;
+
+    /// The acks with which the machine appends to this partition.
+    fn acks(_: &Partition) -> i16 {
+        -1
+    }
 
     /// Applies a record of the log. The last one for each key counts; without a key, the key is empty.
     fn replay(&mut self, key: &Bytes, value: Option<&Bytes>) -> Result<(), String>;

@@ -170,7 +170,7 @@ impl Partition {
     /// The acks with which the coordinator of groups or of share state appends. As in Kafka, it also appends while too
     /// few replicas are in sync (`CoordinatorPartitionWriter`). Its response waits for the high watermark in any case,
     /// so the write then times out, and takes effect when the replicas are back.
-    pub fn acks_of_coordinator(&self) -> i16 {
+    pub(crate) fn acks_of_coordinator(&self) -> i16 {
         if self.has_enough_replicas(-1) { -1 } else { 0 }
     }
 

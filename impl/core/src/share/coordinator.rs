@@ -288,6 +288,10 @@ impl Machine for ShareCoordinator {
     type Request = (ShareKey, ShareRequest);
     type Response = ShareResponse;
 
+    fn acks(partition: &crate::Partition) -> i16 {
+        partition.acks_of_coordinator()
+    }
+
     fn refuse(_: &Self::Request, error: ResponseError) -> ShareResponse {
         Err(error)
     }
