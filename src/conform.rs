@@ -1,6 +1,8 @@
 //! `bellwether conform`: the conformance suite, on simulated clusters, on our processes, or on anybody's cluster.
 
 mod cluster;
+mod expected;
+mod list;
 #[cfg(any(debug_assertions, feature = "mutants"))]
 mod mutants;
 mod outside;
@@ -48,6 +50,7 @@ use crate::report::{check_writable, print, save};
   bellwether conform --seed 77 --out traces
   bellwether conform --level cluster --upgrade-from old/bellwether
   bellwether conform --bootstrap localhost:9092 --html report.html
+  bellwether conform --bootstrap localhost:9092 --skip histories --write-expected-failures known.txt
   bellwether conform --bootstrap localhost:9092 --kill-cmd 'docker kill kafka-{node}' --start-cmd 'docker start kafka-{node}'")]
 pub struct Args {
     /// Where our own cluster runs [default: sim]
@@ -58,6 +61,12 @@ pub struct Args {
     /// of the seed
     #[arg(long, value_name = "PART,…", value_delimiter = ',')]
     only: Vec<String>,
+    /// Leave out these parts or checks
+    #[arg(long, value_name = "NAME,…", value_delimiter = ',', conflicts_with = "mutant")]
+    skip: Vec<String>,
+    /// List the checks for a real cluster, or with --level sim the parts, and run nothing
+    #[arg(long, conflicts_with_all = ["mutant", "out", "junit", "html", "write_expected_failures"])]
+    list: bool,
     /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the simulation that detects each rule;
     /// with --level cluster, the data, logs and traces of the nodes
     #[arg(long, value_name = "DIR")]
@@ -97,6 +106,9 @@ enum Level {
 
 /// Runs the suite and prints the report.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
+    if args.list {
+        return list::run(&args);
+    }
     args.junit.iter().chain(&args.html).try_for_each(|path| check_writable(path))?;
     args.signals.listen(!args.bootstrap.bootstrap.is_empty())?;
     if !args.bootstrap.bootstrap.is_empty() {
@@ -108,7 +120,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         ensure!(!args.sim.are_given(), "--level cluster takes none of the options for simulations");
         return cluster::run(&args);
     }
-    ensure!(!args.run.are_given(), "--seconds, --timeout and --expected-failures need --bootstrap or --level cluster");
+    ensure!(!args.run.are_given(), "--seconds, --timeout and expected failures need --bootstrap or --level cluster");
     ensure!(args.upgrade_from.is_none(), "--upgrade-from needs --level cluster");
     ensure!(args.sim.seeds != Some(0), "--seeds 0: nothing to run");
     std::thread::spawn(|| {

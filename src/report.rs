@@ -15,17 +15,17 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 /// Makes untrusted text safe for one line of a terminal or of XML: escapes control characters, and shortens it.
 pub(crate) fn plain(text: &str) -> String {
-    const MAX_CHARACTERS: usize = 1_200;
+    plain_up_to(text, 1_200)
+}
+
+/// Like [`plain`], with room for this many characters.
+pub(crate) fn plain_up_to(text: &str, most: usize) -> String {
     let shown = |c: char| match c {
         '\n' => " ".to_owned(),
         _ if c.is_control() || ['\u{fffe}', '\u{ffff}'].contains(&c) => c.escape_unicode().to_string(),
         _ => c.to_string(),
     };
-    text.chars()
-        .take(MAX_CHARACTERS)
-        .map(shown)
-        .chain(text.chars().nth(MAX_CHARACTERS).map(|_| "…".to_owned()))
-        .collect()
+    text.chars().take(most).map(shown).chain(text.chars().nth(most).map(|_| "…".to_owned())).collect()
 }
 
 /// The text with its first letter in upper case.

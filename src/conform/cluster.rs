@@ -17,8 +17,7 @@ pub(super) fn run(args: &Args) -> anyhow::Result<ExitCode> {
         "--level cluster pauses processes, which Windows cannot do. Start `bellwether broker --nodes 3`, and check it \
          with --bootstrap"
     );
-    let checks = bellwether_suite::checks().into_iter().chain(own_cluster::checks());
-    let run = Run::new(args, &Vec::from_iter(checks.map(|check| check.id)))?;
+    let run = Run::new(args)?;
     let dir = RunDir::new(args.out.clone())?;
     let program = std::env::current_exe().context("cannot find the path of this program")?;
     let mut spec = ClusterSpec::new(args.upgrade_from.as_ref().unwrap_or(&program), dir.path());

@@ -1,29 +1,27 @@
 //! `conform --bootstrap`: checks someone else's cluster. `--level cluster` shares its options and its reports.
 
-use std::io::Read as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, ensure};
 use bellwether_broker::HostPort;
 use bellwether_check::{Format, progress_bar};
-use bellwether_java::text;
 use bellwether_lint::command_config;
 use bellwether_lint::place::printable;
 use bellwether_suite::evaluation::Evaluation;
-use bellwether_suite::ids::{UnknownCheck, parse_expected_failures, resolve};
-use bellwether_suite::{NodeFault, Nodes, Options, Report, Suite};
+use bellwether_suite::expected::ExpectedFailure;
+use bellwether_suite::ids::resolve;
+use bellwether_suite::{Check, NodeFault, Nodes, Options, Report, Suite, covers, own_cluster};
 use bellwether_workload::commands::{CommandLines, Commands};
 use indicatif::ProgressBar;
 
-use super::Args;
 use super::results::Results;
+use super::{Args, Level, expected};
+use crate::report::check_writable;
 
 /// Leaves room for the rest of a topic's name, which may have 249 characters.
 const LONGEST_PREFIX: usize = 100;
-/// The size limit of the file of expected failures.
-const MOST_BYTES: u64 = 1 << 20;
 
 #[derive(clap::Args, Debug)]
 #[command(next_help_heading = "Someone else's cluster")]
@@ -63,14 +61,18 @@ pub(super) struct RunArgs {
     /// The cluster counts as stuck after this many seconds without progress [default: 30]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=600))]
     timeout: Option<u64>,
-    /// A file with the id of a check on each line. These checks may fail, and are reported if they pass
+    /// A file with a check, or a step of one, on each line. These may fail, and are reported if they pass
     #[arg(long, value_name = "FILE")]
     expected_failures: Option<PathBuf>,
+    /// Create or extend a file for --expected-failures, so that it expects the failures of this run
+    #[arg(long, value_name = "FILE", conflicts_with = "expected_failures")]
+    pub write_expected_failures: Option<PathBuf>,
 }
 
 impl RunArgs {
     pub fn are_given(&self) -> bool {
-        self.seconds.is_some() || self.timeout.is_some() || self.expected_failures.is_some()
+        let has_file = self.expected_failures.is_some() || self.write_expected_failures.is_some();
+        self.seconds.is_some() || self.timeout.is_some() || has_file
     }
 }
 
@@ -88,25 +90,22 @@ fn prefix(text: &str) -> Result<String, String> {
 pub(super) struct Run {
     pub options: Options,
     pub bar: ProgressBar,
-    expected: Vec<String>,
+    expected: Vec<ExpectedFailure>,
     began: Instant,
 }
 
 impl Run {
-    /// `ids` are those of all checks of the level.
-    pub fn new(args: &Args, ids: &[String]) -> anyhow::Result<Run> {
-        let mut options = Options::new(Vec::new());
+    pub fn new(args: &Args) -> anyhow::Result<Run> {
+        let checks = checks(args);
+        let mut options = selection(args, &checks)?;
         (options.stop, options.node_fault) = (args.signals.stop.clone(), args.signals.node_fault.clone());
-        options.only = args
-            .only
-            .iter()
-            .map(|part| resolve(part, ids).map_err(unknown))
-            .collect::<Result<_, _>>()
-            .context("--only")?;
         options.duration = args.run.seconds.map_or(options.duration, Duration::from_secs);
         options.client.retry_timeout = args.run.timeout.map_or(options.client.retry_timeout, Duration::from_secs);
         options.client.request_timeout = options.client.request_timeout.min(options.client.retry_timeout);
-        let expected = args.run.expected_failures.as_ref().map(|path| expected_failures(path, ids)).transpose()?;
+        let existing = args.run.write_expected_failures.as_ref().filter(|path| path.exists());
+        let file = args.run.expected_failures.as_ref().or(existing);
+        let expected = file.map(|path| expected::read(path, &ids(&checks))).transpose()?;
+        args.run.write_expected_failures.iter().try_for_each(|path| check_writable(path))?;
         let bar = progress_bar(args.format == Format::Human);
         bar.enable_steady_tick(Duration::from_millis(200));
         Ok(Run { options, bar, expected: expected.unwrap_or_default(), began: Instant::now() })
@@ -114,24 +113,37 @@ impl Run {
 
     pub fn results(&self, level: &'static str, subject: String, report: Report) -> Results {
         self.bar.finish_and_clear();
-        let evaluation = Evaluation { report, only: self.options.only.clone(), expected: self.expected.clone() };
+        let evaluation = Evaluation::new(report, self.options.only.clone(), self.expected.clone());
         Results { level, subject, evaluation, duration: self.began.elapsed(), rejection: None, kept: None }
     }
 }
 
-fn unknown(UnknownCheck { typed, nearest }: UnknownCheck) -> anyhow::Error {
-    anyhow!("there is no check '{}'; did you mean {nearest}?", printable(&typed))
+/// All checks of the level.
+pub(super) fn checks(args: &Args) -> Vec<Check> {
+    let checks = bellwether_suite::checks().into_iter();
+    match args.level {
+        Some(Level::Cluster) => checks.chain(own_cluster::checks()).collect(),
+        _ => checks.filter(|check| !covers("histories.upgrade", &check.id)).collect(),
+    }
 }
 
-/// Reads the file of `--expected-failures`.
-fn expected_failures(path: &Path, ids: &[String]) -> anyhow::Result<Vec<String>> {
-    let (name, mut bytes) = (printable(&path.display().to_string()), Vec::new());
-    let read = std::fs::File::open(path).and_then(|file| file.take(MOST_BYTES + 1).read_to_end(&mut bytes));
-    read.with_context(|| name.clone())?;
-    ensure!(bytes.len() as u64 <= MOST_BYTES, "{name}: the file may have at most 1 MiB");
-    let text = text::decode(&bytes);
-    text::check_file(&text).map_err(|(line, why)| anyhow!("{name}: line {line}: {why}"))?;
-    parse_expected_failures(&text, ids).map_err(|(line, check)| unknown(check).context(format!("{name}: line {line}")))
+fn ids(checks: &[Check]) -> Vec<String> {
+    checks.iter().map(|check| check.id.clone()).collect()
+}
+
+/// The default options, with the checks that `--only` and `--skip` choose.
+pub(super) fn selection(args: &Args, checks: &[Check]) -> anyhow::Result<Options> {
+    let ids = ids(checks);
+    let resolved = |flag: &str, names: &[String]| {
+        let parts: Result<Vec<String>, _> = names.iter().map(|name| resolve(name, &ids)).collect();
+        parts.map_err(|unknown| anyhow!("{flag}: {}", printable(&unknown.to_string())))
+    };
+    let (only, skip) = (resolved("--only", &args.only)?, resolved("--skip", &args.skip)?);
+    ensure!(!skip.iter().any(|part| covers("cluster", part)), "--skip: the checks under cluster always run");
+    let options = Options { only, skip, ..Options::new(Vec::new()) };
+    let is_left = |id: &String| options.selects(id) && !covers("cluster", id);
+    ensure!(options.skip.is_empty() || ids.iter().any(is_left), "--skip leaves nothing to check");
+    Ok(options)
 }
 
 /// Commands for nodes block the thread that runs the suite, so the clients need worker threads.
@@ -141,12 +153,7 @@ pub(super) fn runtime() -> std::io::Result<tokio::runtime::Runtime> {
 
 pub(super) fn run(args: &Args) -> anyhow::Result<ExitCode> {
     let own = &args.bootstrap;
-    let ids: Vec<String> = bellwether_suite::checks()
-        .into_iter()
-        .map(|check| check.id)
-        .filter(|id| !id.starts_with("histories.upgrade"))
-        .collect();
-    let mut run = Run::new(args, &ids)?;
+    let mut run = Run::new(args)?;
     let entries = command_config::read(own.command_config.as_deref())?;
     run.options.client = command_config::config(entries, run.options.client)?;
     run.options.bootstrap = own.bootstrap.iter().map(HostPort::to_string).collect();

@@ -5,7 +5,6 @@ use bellwether_model::counterexample::Step;
 use bellwether_oracle::reader::Run;
 use bellwether_sim::conform::{FailedSimulation, Report, SHRUNK};
 use bellwether_sim::{RunResult, Simulation};
-use bellwether_suite::ids::name_of;
 use bellwether_suite::problems::Problem;
 use bellwether_suite::{Check, CheckStatus, Example};
 use bellwether_workload::journal::{Kind, Operation};
@@ -29,7 +28,7 @@ pub(super) fn of_checks(results: &Results) -> String {
     let body = html! {
         p.verdict { (results.headline()) }
         @if !problems.is_empty() { ol { @for problem in &problems { (listed(results, problem)) } } }
-        @for part in results.evaluation.now_passing() { p { code { (name_of(part)) } " now passes. Remove it from the file of expected failures." } }
+        @for line in &results.evaluation.now_passing { p { code { (line) } " now passes. Remove it from the file of expected failures." } }
         @for check in ranked.iter().filter(|check| check.outcome == CheckStatus::Failed) { (failure(results, check)) }
         @for history in &results.evaluation.report.timelines {
             h2 { "The timeline of " (history.id) }
@@ -78,7 +77,7 @@ fn failure(results: &Results, check: &Check) -> Markup {
         html! {
             @if all.is_empty() { p.wrong { (what) } } @else { (steps(&[], &all, &what, false)) }
             @if let Some(response) = example.response() {
-                details { summary { "The whole response" } p { code { (results.shown(response)) } } }
+                details { summary { "The whole response" } p { code { (results.shown_whole(response)) } } }
             }
         }
     };

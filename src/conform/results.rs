@@ -8,6 +8,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use bellwether_suite::evaluation::Evaluation;
+use bellwether_suite::expected::ExpectedFailure;
 use bellwether_suite::ids::name_of;
 use bellwether_suite::problems::{Problem, Severity};
 use bellwether_suite::{Check, CheckStatus, Example, Timeline, covers};
@@ -16,9 +17,12 @@ use maud::Markup;
 use serde_json::{Value, json};
 
 use super::summary::{self, Item, title};
-use super::{Args, counted, pages};
+use super::{Args, counted, expected, pages};
 use crate::report::junit::{Case, CaseResult, junit};
-use crate::report::{capitalised, listed, plain};
+use crate::report::{capitalised, listed, plain, plain_up_to};
+
+/// The most characters that a report shows of a request or a response. Those of the scripts are far shorter.
+const LONGEST_MESSAGE: usize = 100_000;
 
 pub(super) struct Results {
     pub level: &'static str,
@@ -35,6 +39,11 @@ pub(super) struct Results {
 impl Results {
     pub fn publish(&self, args: &Args) -> anyhow::Result<ExitCode> {
         args.publish(|| self.human(), || self.json(), || self.junit(), || pages::of_checks(self))?;
+        // A run that was stopped has not seen all failures.
+        if let Some(path) = args.run.write_expected_failures.as_ref().filter(|_| !args.signals.is_stopped()) {
+            let added = expected::extend(path, self)?;
+            eprintln!("Lines added to {}: {added}", plain(&path.display().to_string()));
+        }
         if let Some(error) = &self.evaluation.report.node_error {
             // The terminal may be gone.
             let _ = writeln!(std::io::stderr(), "error: {}", plain(error));
@@ -44,10 +53,12 @@ impl Results {
 
     /// Prepares a text for readers: removes the run's prefix, and escapes control characters from the cluster.
     pub fn shown(&self, text: &str) -> String {
-        match self.evaluation.report.prefix.as_str() {
-            "" => plain(text),
-            prefix => plain(&text.replace(prefix, "")),
-        }
+        plain(&text.replace(&self.evaluation.report.prefix, ""))
+    }
+
+    /// The same for a request or a response, which a reader needs whole.
+    pub fn shown_whole(&self, text: &str) -> String {
+        plain_up_to(&text.replace(&self.evaluation.report.prefix, ""), LONGEST_MESSAGE)
     }
 
     /// Prepares a text about a check. Only a failed cleanup shows the run's prefix, which the user needs to clean up.
@@ -116,8 +127,8 @@ impl Results {
         for (number, problem) in (1..).zip(&problems) {
             let _ = write!(out, "\n{}\n{}", self.heading(number, problem), self.evidence(problem));
         }
-        for part in self.evaluation.now_passing() {
-            let _ = write!(out, "\nNOW PASSES: {}\n  Remove it from the file of expected failures.\n", name_of(part));
+        for line in &self.evaluation.now_passing {
+            let _ = write!(out, "\nNOW PASSES: {line}\n  Remove it from the file of expected failures.\n");
         }
         for check in self.evaluation.report.checks.iter().filter(|check| self.evaluation.is_expected(check)) {
             let _ = write!(out, "\nfailed as expected: {}\n  {}\n", check.name(), self.why(check));
@@ -171,7 +182,7 @@ impl Results {
             } else {
                 let more = if others.is_empty() { String::new() } else { format!(" (and {} more)", others.len()) };
                 let _ = writeln!(out, "  {}{more}", self.shown_for(check, &example.what));
-                out.extend(self.history(example).iter().filter(|_| nth == 0).map(|line| format!("    {line}\n")));
+                out.extend((nth == 0).then(|| self.indented(example)));
             }
         }
         if !problem.blocked.is_empty() {
@@ -191,15 +202,21 @@ impl Results {
         }
         for example in examples {
             let _ = writeln!(out, "  {}", self.shown_for(check, &example.what));
-            out.extend(self.history(example).iter().map(|line| format!("    {line}\n")));
+            out += &self.indented(example);
         }
         out
+    }
+
+    /// The history of an example, and the whole response if it has one.
+    fn indented(&self, example: &Example) -> String {
+        let response = example.response().map(|response| format!("broker responds {}", self.shown_whole(response)));
+        self.history(example).into_iter().chain(response).map(|line| format!("    {line}\n")).collect()
     }
 
     /// The operations of an example, each with its time if it has one.
     pub fn history(&self, example: &Example) -> Vec<String> {
         let line = |operation: &Operation| match operation.began {
-            Duration::ZERO => self.shown(&operation.to_string()),
+            Duration::ZERO => self.shown_whole(&operation.to_string()),
             began => format!("{:>7.3} s  {}", began.as_secs_f64(), self.shown(&operation.to_string())),
         };
         example.operations.iter().map(line).collect()
@@ -213,7 +230,7 @@ impl Results {
         let example = |check: &Check, example: &Example| {
             json!({
                 "what": self.shown_for(check, &example.what), "history": self.history(example),
-                "response": example.response().map(|response| self.shown(response)),
+                "response": example.response().map(|response| self.shown_whole(response)),
             })
         };
         let problem = |problem: &Problem<'_>| {
@@ -247,7 +264,7 @@ impl Results {
             "problems": Vec::from_iter(self.evaluation.problems().iter().map(problem)),
             "checks": Vec::from_iter(self.evaluation.report.checks.iter().map(check)),
             "histories": Vec::from_iter(self.evaluation.report.timelines.iter().map(history)),
-            "now_passing": self.evaluation.now_passing(),
+            "now_passing": Vec::from_iter(self.evaluation.now_passing.iter().map(ExpectedFailure::with_id)),
             "brokers": self.evaluation.report.brokers,
             "prefix": self.evaluation.report.prefix,
             "kept": self.kept,

@@ -85,6 +85,21 @@ impl SimArgs {
 
 /// The options of a simulated run. Creates the folder of `--out`.
 pub(super) fn options(args: &Args) -> anyhow::Result<Options> {
+    let options = before_skipping(args)?;
+    if args.skip.is_empty() {
+        return Ok(options);
+    }
+    let mut only_parts = options.parts().to_vec();
+    for name in &args.skip {
+        let all = Part::ALL.map(Part::name).join(", ");
+        let skipped = Part::named(name).with_context(|| format!("--skip: '{name}' is not one of {all}"))?;
+        only_parts.retain(|part| *part != skipped);
+    }
+    anyhow::ensure!(!only_parts.is_empty(), "--skip leaves nothing to check");
+    Ok(Options { only_parts, ..options })
+}
+
+fn before_skipping(args: &Args) -> anyhow::Result<Options> {
     args.out.iter().try_for_each(std::fs::create_dir_all).with_context(|| out_flag(args))?;
     let options = Options { out: args.out.clone(), ..args.sim.options() };
     if let Some(only_parts) = args.only.iter().map(|name| Part::named(name)).collect() {

@@ -2,10 +2,13 @@
 
 mod anomalies;
 mod cluster;
+mod expected;
 mod late_brokers;
+
 mod outside;
 mod proxy;
 mod report;
+mod scripts;
 mod signals;
 mod simulations;
 #[path = "../support/mod.rs"]

@@ -21,6 +21,8 @@ fn three_bugs(mut request: RequestKind, forward: Forward<'_>) -> Option<Response
         && let Ok([record]) = batch::records(batch).as_deref()
         && batch.header.is_idempotent()
         && !batch.header.is_transactional()
+        // The records of the scripts are from 1970. They must show only the next bug.
+        && record.timestamp > 1000
     {
         *bytes = batch::build(&[(None, record.value.clone(), record.timestamp)], batch::NO_PRODUCER_ID, -1, -1);
     }
@@ -139,7 +141,7 @@ fn without_topics_each_check_names_the_one_that_failed() {
 }
 
 #[test]
-fn a_differing_response_shows_its_field_and_not_the_whole_response() {
+fn a_difference_shows_its_field_the_request_of_its_version_and_the_whole_response() {
     let proxied = proxy::start(|request, forward| {
         let mut response = forward(request)?;
         if let ResponseKind::OffsetFetch(fetch) = &mut response {
@@ -150,7 +152,11 @@ fn a_differing_response_shows_its_field_and_not_the_whole_response() {
     let output = conform(&["--bootstrap", &proxied.address, "--only", "responses.offset-fetch"]);
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(text.contains("topics.partitions lacks the entry with partitionIndex 1"), "{text}");
-    assert!(!text.contains("committedOffset"), "{text}");
+    let line =
+        |start: &str| text.lines().find(|line| line.trim().starts_with(start)).unwrap_or_else(|| panic!("{text}"));
+    // The script also has `groups`, for version 8 and later.
+    assert!(line("client sends OffsetFetch 1 {groupId: g, topics: [").ends_with("]}]}"), "{text}");
+    assert!(line("broker responds").contains("committedOffset"), "{text}");
 }
 
 #[test]

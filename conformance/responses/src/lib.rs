@@ -29,8 +29,8 @@ mod value;
 pub use cluster::Topology;
 pub use play::Response;
 pub use play::play_on;
-pub use recording::ranges;
 pub use recording::{Comparison, Recording, judge};
+pub use recording::{parse_ranges, ranges};
 pub use script::{RequestStep, Script, Step};
 pub use value::Value;
 

@@ -2,7 +2,9 @@
 //! nodes or configuration. Scripts and recordings are built into the program.
 
 mod apis;
+mod correct;
 mod detail;
+mod exchange;
 mod harm;
 mod names;
 mod plan;
@@ -16,6 +18,7 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use bellwether_client::ClientSecurity;
+pub use exchange::{Exchange, StepId};
 pub use table::{PortableScript, SCRIPTS};
 
 /// A cluster that scripts can be played to.
@@ -31,7 +34,7 @@ pub struct ClusterInfo {
     pub prefix: String,
     /// Settings that give a topic the defaults of the recorded cluster.
     pub topic_configs: Vec<(String, String)>,
-    /// Whether CreateTopics can put all partitions of a topic on one broker.
+    /// Whether CreateTopics can put all partitions of a topic on one of several brokers.
     pub assigns_replicas: bool,
     /// The timeout for a response, or for the cluster to reach an expected state.
     pub timeout: Duration,
@@ -59,12 +62,18 @@ pub enum Requirement {
 pub struct ScriptResult {
     /// The number of the script's steps that apply to any cluster. Each version of a request is a step.
     pub steps: usize,
-    /// The number of those steps whose responses were compared.
+    /// The steps whose responses were compared, and are like Kafka's.
+    pub passed: Vec<StepId>,
+    /// The number of steps whose responses were compared.
     pub compared: usize,
-    /// The differences that can harm a client.
+    /// The differences that can harm a client, one for each step and version.
     pub harmful: Vec<Difference>,
     /// Why the script ended early, if it did.
     pub halt: Option<Halt>,
+    /// The step on which the script has worked last.
+    pub last_step: Option<StepId>,
+    /// That step's request, if it got no response or one that cannot be decoded.
+    pub broken_exchange: Option<Exchange>,
     /// The request that got no response in time, if that ended the script.
     pub unanswered: Option<Unanswered>,
     /// The broker with which the script has talked last.
@@ -91,18 +100,14 @@ pub struct Unanswered {
 }
 
 /// A response that differs from Apache Kafka's.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Difference {
-    /// The step's title in the script.
-    pub step: String,
-    /// The API and its version, such as `Fetch 12`.
-    pub api: String,
-    /// The request, with the script's names.
-    pub request: String,
+    /// Where it is.
+    pub step: StepId,
+    /// The request and the response.
+    pub exchange: Exchange,
     /// The field, and both values.
     pub what: String,
-    /// The whole response.
-    pub answer: String,
     /// The difference in a few words, such as `baseOffset is 0, not -1`.
     pub brief: String,
     /// The field, and how it differs. Two differences of one API are alike if they have the same kind.
@@ -126,5 +131,9 @@ pub enum Halt {
 
 /// The number of steps in all scripts that apply to any cluster.
 pub fn steps() -> Result<usize, String> {
-    SCRIPTS.iter().map(|portable| Ok(plan::Plan::of(portable, &portable.script()?)?.compared())).sum()
+    let count = |portable: &PortableScript| {
+        let ([reference, _], script) = (portable.recordings()?, portable.script()?);
+        Ok(plan::Plan::of(portable, &script, &reference)?.compared())
+    };
+    SCRIPTS.iter().map(count).sum()
 }

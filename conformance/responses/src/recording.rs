@@ -1,6 +1,7 @@
 //! Recorded responses: readable files that correspond to the scripts, and the comparison with them.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 
 use crate::play::Response;
 use crate::script::Script;
@@ -19,12 +20,9 @@ impl Recording {
             let Value::Map(fields) = step else { return Err(format!("{step} is not a step")) };
             let sentence = step.get("step").and_then(Value::text).ok_or_else(|| format!("{step} has no sentence"))?;
             for (versions, response) in fields.iter().filter(|(name, _)| name != "step") {
-                for range in versions.split(',') {
-                    let (first, last) = range.split_once('-').unwrap_or((range, range));
-                    let bad = |_| format!("'{versions}' is not a version range");
-                    for version in first.parse::<i16>().map_err(bad)?..=last.parse().map_err(bad)? {
-                        responses.insert((sentence.to_owned(), version), response.clone());
-                    }
+                let ranges = parse_ranges(versions).ok_or_else(|| format!("'{versions}' is not a version range"))?;
+                for version in ranges.into_iter().flatten() {
+                    responses.insert((sentence.to_owned(), version), response.clone());
                 }
             }
         }
@@ -33,7 +31,11 @@ impl Recording {
 
     /// The recorded response for the same step and version.
     pub fn get(&self, response: &Response) -> Option<&Value> {
-        self.0.get(&(response.sentence.clone(), response.version))
+        self.of_step(&response.sentence, response.version)
+    }
+
+    pub(crate) fn of_step(&self, sentence: &str, version: i16) -> Option<&Value> {
+        self.0.get(&(sentence.to_owned(), version))
     }
 
     /// Number of responses.
@@ -45,6 +47,15 @@ impl Recording {
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
+}
+
+/// Parses versions such as `7`, `4-12` or `1,3-5`.
+pub fn parse_ranges(text: &str) -> Option<Vec<RangeInclusive<i16>>> {
+    let range = |part: &str| {
+        let (first, last) = part.split_once('-').unwrap_or((part, part));
+        Some(first.parse::<i16>().ok()?..=last.parse().ok()?).filter(|range| !range.is_empty())
+    };
+    text.split(',').map(range).collect()
 }
 
 /// Formats ascending versions as ranges, such as `1-2,4`.

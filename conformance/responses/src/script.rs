@@ -1,6 +1,7 @@
 //! Parses scripts, whose format is described in this crate's `README.md`.
 
 use crate::codec::check_names;
+use crate::recording::parse_ranges;
 use crate::schema::{Message, messages};
 use crate::value::Value;
 
@@ -161,12 +162,8 @@ fn versions_of(text: &str, message: &Message) -> Option<Vec<i16>> {
     if text == "all" {
         return Some(message.versions.clone().collect());
     }
-    let mut versions = Vec::new();
-    for part in text.split(',') {
-        let (first, last) = part.split_once('-').unwrap_or((part, part));
-        versions.extend(first.parse::<i16>().ok()?..=last.parse().ok()?);
-    }
-    (!versions.is_empty() && versions.iter().all(|v| message.versions.contains(v))).then_some(versions)
+    let versions: Vec<i16> = parse_ranges(text)?.into_iter().flatten().collect();
+    versions.iter().all(|version| message.versions.contains(version)).then_some(versions)
 }
 
 #[cfg(test)]

@@ -49,6 +49,22 @@ pub struct Received<'a> {
     pub lacks: Option<String>,
 }
 
+/// A response that does not have the fields of its version.
+#[derive(Debug)]
+pub struct Undecodable {
+    pub why: String,
+    /// All that follows the correlation id.
+    pub bytes: String,
+}
+
+impl std::fmt::Display for Undecodable {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "cannot decode the response: {}: {}", self.why, self.bytes)
+    }
+}
+
+impl std::error::Error for Undecodable {}
+
 /// A request whose response has not been read yet.
 struct Open<'a> {
     request: Request<'a>,
@@ -162,7 +178,7 @@ impl<'a> Session<'a> {
             Err(_) if ask.api == "ApiVersions" => decode(message, 0, rest),
             decoded => decoded,
         };
-        let mut full = decoded.map_err(|why| anyhow!("cannot decode the response: {why}: {}", text_of(bytes)))?;
+        let mut full = decoded.map_err(|why| Undecodable { why, bytes: text_of(bytes) })?;
         adapt(&mut full);
         let (mut is_awaited, mut lacks) = (true, None);
         for (path, value) in &ask.until {

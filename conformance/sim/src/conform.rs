@@ -112,7 +112,8 @@ impl Options {
         self.simulation_seeds().first().map(|seed| self.simulation(*seed))
     }
 
-    fn parts(&self) -> &[Part] {
+    /// The parts that will run.
+    pub fn parts(&self) -> &[Part] {
         if !self.only_parts.is_empty() {
             &self.only_parts
         } else if self.only_numbers.is_empty() && !self.chooses_simulations() {

@@ -148,7 +148,7 @@ impl Cause {
     }
 
     pub fn of_difference(difference: &Difference) -> Cause {
-        let api = difference.api.split(' ').next().unwrap_or_default();
+        let api = &difference.step.api;
         let severity = if difference.is_corrupt { Severity::Records } else { Severity::Difference };
         let summary = format!("{api}: {}", difference.brief);
         Cause { severity, is_obstacle: false, ..Cause::request(api, &difference.kind, summary) }

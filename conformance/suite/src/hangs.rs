@@ -40,7 +40,7 @@ impl Timeouts {
         let why = format!("{request} gets no response in {:.0} s", waited.as_secs_f64());
         // Kafka itself holds a join for as long as its settings say.
         if api == "JoinGroup" && self.initial_delay.is_none_or(|delay| waited <= 2 * delay + self.timeout / 2) {
-            return NotPassed::incomplete(
+            return NotPassed::too_slow(
                 "JoinGroup gets no response in time: the group may only be slow, and need more --timeout",
             );
         }

@@ -15,6 +15,12 @@ pub struct UnknownCheck {
     pub nearest: String,
 }
 
+impl std::fmt::Display for UnknownCheck {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "there is no check '{}'; did you mean {}?", self.typed, self.nearest)
+    }
+}
+
 /// Whether `part` is the check's id, or a prefix of the id that ends before a dot. Ids that begin with `answers` and
 /// `promises` may also be written with `responses` and `guarantees`.
 pub fn covers(part: &str, id: &str) -> bool {
@@ -44,23 +50,13 @@ pub fn resolve(typed: &str, ids: &[String]) -> Result<String, UnknownCheck> {
         return Ok(id_of(&part));
     }
     let parts = ids.iter().flat_map(|id| id.match_indices('.').map(|(end, _)| &id[..end]).chain([id.as_str()]));
-    let start: String = name_of(&part).chars().take(80).collect();
-    let nearest = parts.map(name_of).min_by_key(|known| strsim::levenshtein(known, &start)).unwrap_or_default();
-    Err(UnknownCheck { typed: typed.to_owned(), nearest })
+    Err(UnknownCheck { typed: typed.to_owned(), nearest: nearest(&name_of(&part), parts.map(name_of)) })
 }
 
-/// Parses a file of expected failures. Each line has a check or a group of checks, and may have a reason after `#`. An
-/// error has the number of its line.
-pub fn parse_expected_failures(text: &str, ids: &[String]) -> Result<Vec<String>, (usize, UnknownCheck)> {
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let entries = (1..).zip(text.lines().map(|line| line.split('#').next().unwrap_or_default().trim()));
-    let mut parts = entries
-        .filter(|(_, entry)| !entry.is_empty())
-        .map(|(line, entry)| resolve(entry, ids).map_err(|unknown| (line, unknown)))
-        .collect::<Result<Vec<_>, _>>()?;
-    parts.sort();
-    parts.dedup();
-    Ok(parts)
+/// The known text that is most similar to what a user typed.
+pub(crate) fn nearest(typed: &str, known: impl IntoIterator<Item = String>) -> String {
+    let start: String = typed.chars().take(80).collect();
+    known.into_iter().min_by_key(|known| strsim::levenshtein(known, &start)).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -70,8 +66,13 @@ mod tests {
     #[test]
     fn a_name_and_its_id_select_the_same_checks() {
         let ids: Vec<String> = crate::checks().into_iter().map(|check| check.id).collect();
-        let text = "responses.produce\nanswers.produce\nguarantees # all\npromises\nhistories.calm";
-        assert_eq!(parse_expected_failures(text, &ids).unwrap(), ["answers.produce", "histories.calm", "promises"]);
+        for (typed, id) in [
+            ("responses.produce", "answers.produce"),
+            ("answers.produce", "answers.produce"),
+            ("guarantees", "promises"),
+        ] {
+            assert_eq!(resolve(typed, &ids).unwrap(), id);
+        }
         assert!(covers("guarantees.groups", "promises.groups.static") && !covers("responses.txn", "answers.txn-end"));
         for typed in ["guarantees.groups.statik", "promises.groups.statik"] {
             assert_eq!(resolve(typed, &ids).unwrap_err().nearest, "guarantees.groups.static");

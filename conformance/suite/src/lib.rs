@@ -13,6 +13,7 @@
 mod cause;
 mod cleanup;
 pub mod evaluation;
+pub mod expected;
 mod guarantees;
 mod hangs;
 mod histories;
@@ -57,6 +58,8 @@ pub struct Options {
     pub duration: Duration,
     /// The parts or checks to run; all of them if empty.
     pub only: Vec<String>,
+    /// The parts or checks to leave out.
+    pub skip: Vec<String>,
     /// Set this to end the run early. The run still restarts nodes, and removes what it has created.
     pub stop: Arc<AtomicBool>,
     /// The run holds this lock while a node has a fault. Take it before you end the process without waiting for the run.
@@ -73,13 +76,16 @@ impl Options {
             prefix: "bellwether-".into(),
             duration: Duration::from_secs(30),
             only: Vec::new(),
+            skip: Vec::new(),
             stop: Arc::default(),
             node_fault: Arc::default(),
         }
     }
 
-    fn selects(&self, id: &str) -> bool {
-        self.only.is_empty() || self.only.iter().any(|part| covers(part, id))
+    /// Whether the check with this id is to run.
+    pub fn selects(&self, id: &str) -> bool {
+        let is_in = |parts: &[String]| parts.iter().any(|part| covers(part, id));
+        (self.only.is_empty() || is_in(&self.only)) && !is_in(&self.skip)
     }
 
     fn is_stopped(&self) -> bool {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use bellwether_client::{ClientError, ResponseError};
+use bellwether_responses::portable::StepId;
 use bellwether_workload::journal::Operation;
 
 use crate::cause::Cause;
@@ -57,6 +58,10 @@ pub struct Check {
     /// How long it took.
     pub duration: Duration,
     pub(crate) blocked_by: Option<Blocker>,
+    /// Whether it is incomplete because the cluster was too slow.
+    pub(crate) has_timed_out: bool,
+    /// For a script, the steps whose responses are like Kafka's.
+    pub(crate) passed_steps: Vec<StepId>,
 }
 
 /// Something that went wrong, and the operations that show it.
@@ -67,6 +72,8 @@ pub struct Example {
     /// The operations, in the order in which they began.
     pub operations: Vec<Operation>,
     pub(crate) cause: Cause,
+    /// For a script, the step that went wrong.
+    pub(crate) step: Option<StepId>,
     pub(crate) response: Option<String>,
 }
 
@@ -83,7 +90,7 @@ impl Default for Example {
 }
 
 impl Example {
-    /// The whole response, if the example is a response that differs from Apache Kafka's.
+    /// The whole response, if the example is a response that differs from Apache Kafka's, or cannot be decoded.
     pub fn response(&self) -> Option<&str> {
         self.response.as_deref()
     }
@@ -139,6 +146,8 @@ impl Check {
             examples: Vec::new(),
             duration: Duration::ZERO,
             blocked_by: None,
+            has_timed_out: false,
+            passed_steps: Vec::new(),
         }
     }
 
@@ -155,9 +164,9 @@ impl Check {
                 if not_passed.outcome == CheckStatus::Failed && self.examples.is_empty() {
                     self.examples.push(not_passed.example(&self.id));
                 }
-                let NotPassed { outcome, why, is_incomplete, anomaly, .. } = not_passed;
+                let NotPassed { outcome, why, is_incomplete, has_timed_out, anomaly, .. } = not_passed;
                 self.anomalies.extend(anomaly.map(|name| (name, 1)));
-                Check { outcome, why: Some(why), is_incomplete, ..self }
+                Check { outcome, why: Some(why), is_incomplete, has_timed_out, ..self }
             }
         }
     }
@@ -179,6 +188,7 @@ pub(crate) struct NotPassed {
     pub outcome: CheckStatus,
     pub why: String,
     is_incomplete: bool,
+    has_timed_out: bool,
     anomaly: Option<&'static str>,
     /// None if the check has found its own guarantee broken.
     pub cause: Option<Box<Cause>>,
@@ -196,7 +206,15 @@ pub(crate) enum Symptom {
 impl NotPassed {
     pub fn failed(why: impl Into<String>) -> NotPassed {
         let (outcome, why) = (CheckStatus::Failed, why.into());
-        NotPassed { outcome, why, is_incomplete: false, anomaly: None, cause: None, symptom: None }
+        NotPassed {
+            outcome,
+            why,
+            is_incomplete: false,
+            has_timed_out: false,
+            anomaly: None,
+            cause: None,
+            symptom: None,
+        }
     }
 
     pub fn because(cause: Cause) -> NotPassed {
@@ -215,7 +233,7 @@ impl NotPassed {
     /// The example of this failure in the check with this id, without operations.
     pub fn example(&self, id: &str) -> Example {
         let cause = self.cause.as_deref().cloned().unwrap_or_else(|| Cause::violation(id, self.anomaly, &self.why));
-        Example { what: self.why.clone(), operations: Vec::new(), cause, response: None }
+        Example { what: self.why.clone(), operations: Vec::new(), cause, step: None, response: None }
     }
 
     /// A failure that counts as this anomaly.
@@ -236,6 +254,11 @@ impl NotPassed {
     /// The check should have run, and did not.
     pub fn incomplete(why: impl Into<String>) -> NotPassed {
         NotPassed { is_incomplete: true, ..NotPassed::not_run(why) }
+    }
+
+    /// The check did not get far enough in its time.
+    pub fn too_slow(why: impl Into<String>) -> NotPassed {
+        NotPassed { has_timed_out: true, ..NotPassed::incomplete(why) }
     }
 
     pub fn stopped() -> NotPassed {

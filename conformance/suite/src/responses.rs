@@ -7,7 +7,7 @@ use bellwether_client::TransactionProtocol;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bellwether_responses::portable::{
-    ClusterInfo, Difference, Halt, PortableScript, Requirement, SCRIPTS, ScriptResult, Unanswered,
+    ClusterInfo, Difference, Exchange, Halt, PortableScript, Requirement, SCRIPTS, ScriptResult, StepId, Unanswered,
 };
 use bellwether_wire::ApiKey;
 use bellwether_workload::journal::{Kind, Operation};
@@ -21,8 +21,8 @@ use crate::target::Target;
 
 /// The number of scripts that are played at the same time. They spend most of their time waiting.
 const AT_ONCE: usize = 8;
-/// After this many scripts have found the cluster broken, no more are started. Each would wait for the full timeout.
-const MOST_BROKEN: usize = 4;
+/// After this many scripts have got no response in time, no more are started. Each would wait for the full timeout.
+const MOST_UNANSWERED: usize = 4;
 /// The number of attempts for a script whose responses differ after it lost its coordinator, as happens on a busy
 /// cluster.
 const ATTEMPTS: usize = 3;
@@ -39,6 +39,25 @@ pub(crate) fn checks() -> Vec<Check> {
     checks
 }
 
+/// A step of a script, with the id of the script's check.
+pub(crate) struct ScriptStep {
+    pub check: String,
+    pub sentence: String,
+    pub api: String,
+}
+
+/// The steps of all scripts.
+pub(crate) fn steps() -> Vec<ScriptStep> {
+    let mut steps = Vec::new();
+    for portable in SCRIPTS {
+        let id = check(portable).id;
+        for ask in portable.script().iter().flat_map(|script| script.asks()) {
+            steps.push(ScriptStep { check: id.clone(), sentence: ask.sentence.clone(), api: ask.api.clone() });
+        }
+    }
+    steps
+}
+
 pub(crate) fn run(target: &Arc<Target>) -> LocalBoxFuture<'_, Vec<Check>> {
     Box::pin(async move {
         let (turns, mut running, mut checks) = (Arc::new(Semaphore::new(AT_ONCE)), JoinSet::new(), Vec::new());
@@ -53,8 +72,8 @@ pub(crate) fn run(target: &Arc<Target>) -> LocalBoxFuture<'_, Vec<Check>> {
             }
             let Ok(turn) = turns.clone().acquire_owned().await else { break };
             checks.extend(std::iter::from_fn(|| running.try_join_next()).flatten());
-            let mut broken = checks.iter().filter(|(_, is_broken)| *is_broken);
-            if let Some((failed, _)) = broken.nth(MOST_BROKEN - 1) {
+            let mut unanswered = checks.iter().filter(|(_, is_unanswered)| *is_unanswered);
+            if let Some((failed, _)) = unanswered.nth(MOST_UNANSWERED - 1) {
                 checks.push((check(script).after(failed), false));
                 continue;
             }
@@ -62,10 +81,11 @@ pub(crate) fn run(target: &Arc<Target>) -> LocalBoxFuture<'_, Vec<Check>> {
             running.spawn(async move {
                 let (began, played) = (time::now(), play(&target, script).await);
                 drop(turn);
+                let has_waited = began.elapsed() >= target.timeout();
                 let is_broken = played.as_ref().is_ok_and(|played| matches!(played.halt, Some(Halt::Broken(_))));
                 let check = judge(&target, Check { duration: began.elapsed(), ..check(script) }, played);
-                let is_broken = is_broken && check.examples.last().is_some_and(|example| example.cause.is_obstacle);
-                (check, is_broken)
+                let has_obstacle = check.examples.last().is_some_and(|example| example.cause.is_obstacle);
+                (check, has_waited && is_broken && has_obstacle)
             });
         }
         checks.into_iter().chain(running.join_all().await).map(|(check, _)| check).collect()
@@ -149,7 +169,18 @@ fn site(target: &Target) -> ClusterInfo {
 }
 
 fn judge(target: &Target, check: Check, played: Result<ScriptResult, NotPassed>) -> Check {
-    let ScriptResult { steps, compared, harmful, halt, unanswered, last_broker, .. } = match played {
+    let ScriptResult {
+        steps,
+        passed,
+        compared,
+        harmful,
+        halt,
+        last_step,
+        broken_exchange,
+        unanswered,
+        last_broker,
+        ..
+    } = match played {
         Ok(played) => played,
         Err(not_passed) => return check.with(Err(not_passed)),
     };
@@ -170,7 +201,7 @@ fn judge(target: &Target, check: Check, played: Result<ScriptResult, NotPassed>)
         }
         (Some(_), _) if target.options.is_stopped() => Err(NotPassed::stopped()),
         (Some(_), _) => {
-            Err(NotPassed::incomplete(format!("{counted} in {} s: it needs more --seconds", target.limit().as_secs())))
+            Err(NotPassed::too_slow(format!("{counted} in {} s: it needs more --seconds", target.limit().as_secs())))
         }
         (None, _) if compared == 0 => Err(NotPassed::not_offered("it lacks all requests of the script")),
         (None, _) if compared < steps => Ok(Some(format!("{counted}; it cannot take the other requests"))),
@@ -178,17 +209,26 @@ fn judge(target: &Target, check: Check, played: Result<ScriptResult, NotPassed>)
     };
     let mut examples: Vec<Example> = harmful.iter().map(example).collect();
     let broken = ending.as_ref().err().filter(|not_passed| not_passed.outcome == CheckStatus::Failed);
-    examples.extend(broken.map(|not_passed| Example { operations, ..not_passed.example(&check.id) }));
+    if let Some(not_passed) = broken {
+        operations.extend(last_step.as_ref().zip(broken_exchange.as_ref()).map(|(step, sent)| sending(step, sent)));
+        let response = broken_exchange.and_then(|exchange| exchange.response);
+        examples.push(Example { operations, step: last_step, response, ..not_passed.example(&check.id) });
+    }
     let result = examples.first().map_or(ending, |first| Err(NotPassed::failed(&first.what)));
-    Check { examples, ..check }.with(result)
+    Check { examples, passed_steps: passed, ..check }.with(result)
 }
 
 fn example(difference: &Difference) -> Example {
-    let Difference { step, api, request, what, answer, .. } = difference;
+    let Difference { step, exchange, what, .. } = difference;
     Example {
-        what: format!("'{step}' ({api}): {what}"),
-        operations: vec![Operation::new("client", Kind::Other).with(&format!("sends {api} {request}"))],
+        what: format!("'{}' ({} {}): {what}", step.sentence, step.api, step.version),
+        operations: vec![sending(step, exchange)],
         cause: Cause::of_difference(difference),
-        response: Some(answer.clone()),
+        step: Some(step.clone()),
+        response: exchange.response.clone(),
     }
+}
+
+fn sending(step: &StepId, exchange: &Exchange) -> Operation {
+    Operation::new("client", Kind::Other).with(&format!("sends {} {} {}", step.api, step.version, exchange.request))
 }

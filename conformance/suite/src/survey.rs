@@ -18,6 +18,8 @@ use crate::target::{PAUSE, Target, checked, text};
 
 /// How long to wait for a cluster that is still starting to listen.
 const STARTING: Duration = Duration::from_secs(2);
+/// A cluster that ignores assignments does not put so many partitions on the assigned broker by chance.
+const PROBED_PARTITIONS: i32 = 20;
 const OFFSETS_REPLICAS: &str = "offsets.topic.replication.factor";
 const STATE_REPLICAS: &str = "transaction.state.log.replication.factor";
 
@@ -193,13 +195,15 @@ async fn assigns_replicas(target: &Target) -> Result<bool, ClientError> {
         |index| CreatableReplicaAssignment::default().with_partition_index(index).with_broker_ids(vec![node.into()]);
     let topic =
         CreatableTopic::default().with_name(TopicName(text(&name))).with_num_partitions(-1).with_replication_factor(-1);
-    let request =
-        CreateTopicsRequest::default().with_topics(vec![topic.with_assignments((0..3).map(assigned).collect())]);
+    let request = CreateTopicsRequest::default()
+        .with_topics(vec![topic.with_assignments((0..PROBED_PARTITIONS).map(assigned).collect())]);
     let ResponseKind::CreateTopics(response) = target.client.call_broker(target.controller(), request).await? else {
         return Ok(false);
     };
     response.topics.iter().try_for_each(|topic| checked("CreateTopics", topic.error_code))?;
-    let is_led = |topic: &bellwether_client::Topic| topic.partitions.values().all(|p| p.leader.is_some());
+    let is_led = |topic: &bellwether_client::Topic| {
+        !topic.partitions.is_empty() && topic.partitions.values().all(|partition| partition.leader.is_some())
+    };
     let topic = target.client.wait_for_topic(&name, target.timeout(), is_led).await?;
     Ok(topic.partitions.values().all(|partition| partition.leader == Some(node)))
 }

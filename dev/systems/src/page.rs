@@ -33,9 +33,6 @@ librdkafka's mock cluster fails `histories.requests.consumer-group` in some runs
 epoch. When that member joins again, the mock leaves out an assignment that it has sent before, so nobody reads those partitions
 (`rd_kafka_mock_cgrp_consumer_member_next_assignment`).
 
-Bellwether does not finish `responses.txn-end`, because it
-[fences a zombie producer that Kafka accepts](../specs/deviations.md#deviationbrokertxn-zombie-retry).
-
 `cargo xtask systems --out docs/systems.md` writes this page, and needs a JDK, Maven, Go and Python 3. `--reports DIR` keeps
 the result of each check and the history of each problem. Nisshi 0.8.1 is missing because it needs Rust 1.96, and we used 1.95.
 ";

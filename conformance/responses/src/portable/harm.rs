@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::apis::{Api, Receiver};
+use super::correct::MALFORMED;
 use super::detail::{Detail, default_at, joined};
 use crate::value::Value;
 
@@ -74,12 +75,7 @@ const KEYS: &[&str] = &[
     "memberId",
     "producerId",
 ];
-/// The keys with which a script describes a batch that no producer would send.
-const ALTERED: &[&str] = &["patch", "damage", "cut", "count", "lastOffsetDelta", "baseOffset", "maxTime", "magic"];
 
-/// Kafka's errors for requests that no correct client sends. Another broker may accept such a request.
-const MALFORMED: &[&str] =
-    &["closed", "INVALID_REQUEST", "UNKNOWN_SERVER_ERROR", "UNSUPPORTED_VERSION", "INVALID_REQUIRED_ACKS"];
 /// Errors with which Kafka tells a client to retry, where another broker may do the work at once.
 const NOT_YET: &[&str] = &["CONCURRENT_TRANSACTIONS", "MEMBER_ID_REQUIRED"];
 /// Errors after which a client retries, or assumes success. A broker must not return one of them where Kafka refuses
@@ -123,7 +119,6 @@ struct Context<'a> {
     api: &'a Api,
     request: &'a Value,
     read_committed: bool,
-    has_altered_batch: bool,
     /// Whether the response has any records, so that a consumer makes progress.
     has_records: bool,
 }
@@ -133,11 +128,10 @@ pub(super) fn compare(api: &Api, request: &Value, recorded: &Value, actual: &Val
     if recorded == actual {
         return SAME;
     }
-    let (mut has_altered_batch, mut has_records) = (false, false);
-    request.clone().walk_mut("", &mut |field, _| has_altered_batch |= ALTERED.contains(&field));
+    let mut has_records = false;
     actual.clone().walk_mut("", &mut |field, batch| has_records |= field == "records" && batch.get("offset").is_some());
     let read_committed = request.get("isolationLevel") == Some(&Value::Int(1));
-    Context { api, request, read_committed, has_altered_batch, has_records }.structs("", recorded, actual)
+    Context { api, request, read_committed, has_records }.structs("", recorded, actual)
 }
 
 /// For responses in different versions: compares only whether the request took effect.
@@ -150,9 +144,15 @@ pub(super) fn compare_effects(recorded: &Value, actual: &Value) -> Found {
     }
 }
 
-/// Whether a response refuses the whole request, which then has had no effect.
-pub(super) fn is_refused_whole(response: &Value) -> bool {
-    own_error(response).is_some_and(|error| !NOT_YET.contains(&error))
+/// Whether a request that writes may have changed something: the response refuses neither all of it, nor each part.
+pub(super) fn has_effect(response: &Value) -> bool {
+    if let Some(error) = own_error(response) {
+        return NOT_YET.contains(&error);
+    }
+    let Value::Map(fields) = response else { return true };
+    let parts = fields.iter().flat_map(|(name, _)| response.list(name));
+    let mut parts = parts.filter(|part| matches!(part, Value::Map(_))).peekable();
+    parts.peek().is_none() || parts.any(has_effect)
 }
 
 /// A struct's own error, ignoring nested structs. A closed connection counts as an error.
@@ -311,7 +311,6 @@ impl Context<'_> {
         let reaction = |error| REACTIONS.iter().position(|errors| errors.contains(&error));
         let effect = match (recorded, actual) {
             (Some(recorded), None) if MALFORMED.contains(&recorded) || NOT_YET.contains(&recorded) => changed,
-            (None, Some(_)) if self.has_altered_batch => changed,
             (Some(recorded), Some(actual)) => match reaction(recorded) {
                 // A member leaves its group whatever the error is.
                 _ if recorded == actual || MALFORMED.contains(&recorded) || self.api.name == "LeaveGroup" => {

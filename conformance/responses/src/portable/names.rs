@@ -1,5 +1,6 @@
 //! Translates between a script and a shared cluster: names get a prefix on the way out, and lose it on the way back.
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::apis::{Api, Named};
@@ -8,8 +9,6 @@ use super::{ClusterInfo, Halt};
 use crate::codec::text_of;
 use crate::value::Value;
 
-/// Added to the producer ids that a script makes up, so that they differ from all ids that the cluster has given out.
-const UNUSED_PRODUCERS: i64 = 1 << 40;
 /// The minimum timeout of a request. The scripts use timeouts below a second. Those were enough for the idle cluster
 /// that was recorded, but this cluster may be busy.
 const TIMEOUT_MS: i64 = 15_000;
@@ -18,11 +17,13 @@ pub(super) struct Names {
     prefix: String,
     on_cluster: BTreeMap<(Named, String), String>,
     in_script: BTreeMap<String, String>,
+    /// For each producer id that the script makes up, the one that the cluster has issued in its place.
+    producer_ids: BTreeMap<i64, i64>,
 }
 
 impl Names {
     pub(super) fn new(prefix: String) -> Names {
-        Names { prefix, on_cluster: BTreeMap::new(), in_script: BTreeMap::new() }
+        Names { prefix, on_cluster: BTreeMap::new(), in_script: BTreeMap::new(), producer_ids: BTreeMap::new() }
     }
 
     /// The names of this kind that were sent.
@@ -46,6 +47,29 @@ impl Names {
             });
         }
         outcome
+    }
+
+    /// Replaces the producer ids that the script makes up by ids from InitProducerId. Call it before kept ids are filled in.
+    pub(super) fn issue_producer_ids(&mut self, body: &mut Value, routes: &mut Routes<'_>) -> Result<(), Halt> {
+        let mut outcome = Ok(());
+        body.walk_mut("", &mut |field, value| {
+            let id = match (field, value) {
+                ("producerId" | "v3AndBelowProducerId", id) => Some(id),
+                ("producer", Value::List(parts)) => parts.first_mut(),
+                _ => None,
+            };
+            if let (Some(Value::Int(id @ 0..)), Ok(())) = (id, &outcome) {
+                outcome = self.producer_id(*id, routes).map(|issued| *id = issued);
+            }
+        });
+        outcome
+    }
+
+    fn producer_id(&mut self, made_up: i64, routes: &mut Routes<'_>) -> Result<i64, Halt> {
+        Ok(match self.producer_ids.entry(made_up) {
+            Entry::Occupied(known) => *known.get(),
+            Entry::Vacant(unknown) => *unknown.insert(routes.new_producer_id()?),
+        })
     }
 
     /// Gives a name its prefix. One request may name several groups, or several transactional ids, so these must have
@@ -87,16 +111,10 @@ impl Names {
 /// Adapts the constants in a request, before kept values are filled in. New topics go to the broker `home`.
 pub(super) fn adapted(api: &Api, body: &Value, cluster: &ClusterInfo, home: i32) -> Value {
     let mut body = body.clone();
-    let shift = |id: &mut Value| {
-        if let Value::Int(id @ 0..UNUSED_PRODUCERS) = id {
-            *id += UNUSED_PRODUCERS;
+    body.walk_mut("", &mut |field, value| {
+        if let ("timeoutMs", Value::Int(timeout @ 1..TIMEOUT_MS)) = (field, value) {
+            *timeout = TIMEOUT_MS;
         }
-    };
-    body.walk_mut("", &mut |field, value| match (field, value) {
-        ("producerId" | "v3AndBelowProducerId", id) => shift(id),
-        ("producer", Value::List(parts)) => parts.iter_mut().take(1).for_each(shift),
-        ("timeoutMs", Value::Int(timeout @ 1..TIMEOUT_MS)) => *timeout = TIMEOUT_MS,
-        _ => {}
     });
     if api.name == "CreateTopics" {
         body.each_mut("topics", &mut |topic| adapt_topic(topic, cluster, home));

@@ -1,8 +1,11 @@
 //! Decides for each step whether it is safe to send to a shared cluster, and whether its response is compared.
 
 use super::apis::Api;
+use super::correct::is_correct;
+use super::harm::has_effect;
 use super::table::PortableScript;
 use crate::normal::Kept;
+use crate::recording::Recording;
 use crate::schema::{Field, Kind};
 use crate::script::{RequestStep, Script, Step};
 use crate::session::fill;
@@ -21,6 +24,8 @@ pub(super) enum Use {
     Compare,
     /// Send the request only because later steps depend on its effect.
     Effect,
+    /// The same, for a request that no correct client sends. Whatever the cluster does with it is no failure.
+    Incorrect,
 }
 
 /// A step in one version.
@@ -40,7 +45,7 @@ pub(super) enum Planned<'a> {
 pub(super) struct Plan<'a>(pub Vec<Planned<'a>>);
 
 impl<'a> Plan<'a> {
-    pub(super) fn of(portable: &PortableScript, script: &'a Script) -> Result<Plan<'a>, String> {
+    pub(super) fn of(portable: &PortableScript, script: &'a Script, kafka: &Recording) -> Result<Plan<'a>, String> {
         let (mut planned, mut kept) = (Vec::new(), Kept::new());
         for step in &script.steps {
             let ask = match step {
@@ -52,10 +57,17 @@ impl<'a> Plan<'a> {
                 }
                 Step::Node(..) => return Err(format!("{} acts on a node", script.name)),
             };
-            let is_listed = portable.without.iter().any(|start| ask.sentence.starts_with(start));
-            let Some(api) = Api::of(&ask.api).filter(|_| !is_listed) else { continue };
-            let versions: Vec<_> =
-                ask.versions.iter().filter_map(|number| Version::of(ask, api, *number, &kept)).collect();
+            let is_in = |list: &[&str]| list.iter().any(|start| ask.sentence.starts_with(start));
+            let Some(api) = Api::of(&ask.api).filter(|_| !is_in(portable.without)) else { continue };
+            let plan = |number: &i16| {
+                let version = Version::of(ask, api, *number, &kept)?;
+                let recorded = kafka.of_step(&ask.sentence, *number).unwrap_or(&Value::Null);
+                if is_correct(&ask.body, recorded) && !is_in(portable.incorrect) {
+                    return Some(version);
+                }
+                (api.writes && has_effect(recorded)).then_some(Version { usage: Use::Incorrect, ..version })
+            };
+            let versions: Vec<_> = ask.versions.iter().filter_map(plan).collect();
             for ((name, _), version) in ask.keep.iter().flat_map(|keep| versions.iter().map(move |v| (keep, v))) {
                 kept.insert(name.replace("$v", &version.number.to_string()), (String::new(), Value::Text(KEPT.into())));
             }
@@ -142,7 +154,7 @@ mod tests {
 
     fn is_planned(request: &str) -> bool {
         let script = Script::parse("x", &format!("- {{step: a, {request}}}")).unwrap();
-        Plan::of(&super::super::SCRIPTS[0], &script).unwrap().compared() > 0
+        Plan::of(&super::super::SCRIPTS[0], &script, &Recording::default()).unwrap().compared() > 0
     }
 
     #[test]

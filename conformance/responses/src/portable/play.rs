@@ -5,21 +5,19 @@ use std::time::{Duration, Instant};
 
 use super::apis::{Api, Named};
 use super::detail::{Detail, shortened};
+use super::exchange::{Exchange, StepId, as_sent};
 use super::harm::{self, Effect};
 use super::names::{Names, adapted};
 use super::plan::{Plan, Planned, Use, Version};
-use super::routes::{PAUSE, Routes, has_timed_out, offered};
+use super::routes::{PAUSE, Routes, continues_session, has_timed_out, offered};
 use super::table::{PortableScript, SCRIPTS};
 use super::{ClusterInfo, Difference, Halt, ScriptResult, Unanswered};
 use crate::normal::Kept;
-use crate::play::Response;
 use crate::recording::Recording;
 use crate::script::RequestStep;
-use crate::session::{Link, Received, Request, Session, codes, fill, has_succeeded};
+use crate::session::{Link, Received, Request, Session, Undecodable, codes, fill, has_succeeded};
 use crate::value::Value;
 
-/// A script ends after this many harmful differences.
-const MOST_HARMFUL: usize = 5;
 /// The longest time that a script's request asks the broker to wait.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
 /// How long to repeat a request while the broker's metadata seems to be behind.
@@ -49,7 +47,7 @@ impl PortableScript {
     /// Plays the script, and blocks until it ends. The script's topics and groups stay in the cluster.
     pub fn play(&self, cluster: &ClusterInfo) -> Result<ScriptResult, String> {
         let (script, recordings) = (self.script()?, self.recordings()?);
-        let plan = Plan::of(self, &script)?;
+        let plan = Plan::of(self, &script, &recordings[0])?;
         let number = SCRIPTS.iter().position(|other| other.name == self.name).unwrap_or(0);
         let home = cluster.brokers.keys().cycle().nth(number).ok_or("the cluster has no broker")?;
         let mut player = Player {
@@ -98,36 +96,36 @@ impl<'a> Player<'a> {
         let side_by_side = waits && !ask.later;
         let mut open = Vec::new();
         for version in versions {
-            let Some((mut link, request)) = self.prepare(ask, api, version)? else { continue };
-            if side_by_side {
-                link.1 = format!("{} in version {}", link.1, version.number);
-            }
-            self.send(&link, request)?;
-            if side_by_side {
-                open.push(link);
-            } else if !ask.later {
-                self.read_all(&link)?;
+            for (mut link, request) in self.prepare(ask, api, version)? {
+                if side_by_side {
+                    link.1 = format!("{} in version {}", link.1, version.number);
+                }
+                self.send(&link, request)?;
+                if side_by_side {
+                    open.push(link);
+                } else if !ask.later {
+                    self.read_all(&link)?;
+                }
             }
         }
         open.iter().try_for_each(|link| self.read_all(link))
     }
 
-    /// Adapts a step to the cluster. Returns None if the cluster cannot take the request, and no later step depends on
-    /// it.
+    /// Adapts a step to the cluster. Returns no request if the cluster cannot take the step, and no later step depends
+    /// on it. Returns several if later steps depend on what it writes to the partitions of several leaders.
     fn prepare(
         &mut self,
         ask: &'a RequestStep,
         api: &'static Api,
         planned: &Version,
-    ) -> Result<Option<(Link, Request<'a>)>, Halt> {
+    ) -> Result<Vec<(Link, Request<'a>)>, Halt> {
         let Version { number: version, usage, .. } = *planned;
-        let key = Response { sentence: ask.sentence.clone(), version, body: Value::Null };
-        let has_effect = api.writes && !self.recordings[0].get(&key).is_some_and(harm::is_refused_whole);
+        let has_effect = api.writes && self.recordings[0].of_step(&ask.sentence, version).is_none_or(harm::has_effect);
         // New topics are known to be ready, so a script need not wait for them.
         let waits = !ask.until.is_empty() && api.name != "ListOffsets";
         // A kept value with `$v` in its name, such as a fetch session, matters only to steps in the same version.
         let is_needed = has_effect || waits || ask.keep.iter().any(|(name, _)| !name.contains("$v"));
-        let lacking = |halt: Halt| if is_needed { Err(halt) } else { Ok(None) };
+        let lacking = |halt: Halt| if is_needed { Err(halt) } else { Ok(Vec::new()) };
         let Some(offered) = offered(self.cluster, api.name).filter(|offered| *offered.start() <= api.last_version())
         else {
             return lacking(Halt::NotOffered(api.name.to_owned()));
@@ -140,21 +138,33 @@ impl<'a> Player<'a> {
         if !self.routes.in_first_epoch && names_leader_epochs(api, &ask.body) {
             return lacking(Halt::Diverged("its partitions are not in leader epoch 0".into()));
         }
+        self.played.last_step = Some(StepId { sentence: ask.sentence.clone(), api: ask.api.clone(), version: sent_as });
+        let mut body = adapted(api, &ask.body, self.cluster, self.routes.home);
+        self.names.issue_producer_ids(&mut body, &mut self.routes)?;
         let filled = |value: &Value| fill(value, version, &self.session.kept);
-        let body = filled(&adapted(api, &ask.body, self.cluster, self.routes.home));
-        let (Ok(mut body), Ok(connection)) = (body, filled(&Value::Text(ask.connection.clone()))) else {
+        let (Ok(mut body), Ok(connection)) = (filled(&body), filled(&Value::Text(ask.connection.clone()))) else {
             return lacking(Halt::NotOffered(format!(
                 "the version of an earlier step that '{}' depends on",
                 ask.sentence
             )));
         };
         self.names.outgoing(api, &mut body, &mut self.routes)?;
-        let Some(node) = self.routes.receiver(api, &body) else {
-            return lacking(Halt::Diverged(format!("the partitions of '{}' have different leaders", ask.sentence)));
+        let spread = || Halt::Diverged(format!("the partitions of '{}' need not have the same leader", ask.sentence));
+        let only_effect = if usage == Use::Compare { Use::Effect } else { usage };
+        let (bodies, usage) = match self.routes.receiver(api, &body) {
+            Some(_) => (vec![body], if sent_as == version { usage } else { only_effect }),
+            None if has_effect => (self.routes.split(&body), only_effect),
+            // The later fetches of the session count on this one.
+            None if continues_session(&body) => return Err(spread()),
+            None => return lacking(spread()),
         };
-        self.sent.push((api, if sent_as == version { usage } else { Use::Effect }));
-        let request = Request { ask, version, sent_as, body, began: Instant::now(), place: self.sent.len() - 1 };
-        Ok(Some(((node, connection.to_string()), request)))
+        let request = |body: Value| {
+            let node = self.routes.receiver(api, &body).ok_or_else(spread)?;
+            self.sent.push((api, usage));
+            let request = Request { ask, version, sent_as, body, began: Instant::now(), place: self.sent.len() - 1 };
+            Ok(((node, connection.to_string()), request))
+        };
+        bodies.into_iter().map(request).collect()
     }
 
     fn send(&mut self, link: &Link, request: Request<'a>) -> Result<(), Halt> {
@@ -191,9 +201,9 @@ impl<'a> Player<'a> {
 
     /// Reads the next response of a connection, if a request is waiting for one.
     fn receive(&mut self, link: &Link) -> Result<Option<Received<'a>>, Halt> {
-        let Some(Request { ask, sent_as: version, body, .. }) = self.session.oldest(link).cloned() else {
-            return Ok(None);
-        };
+        let Some(request) = self.session.oldest(link).cloned() else { return Ok(None) };
+        let Request { ask, sent_as: version, ref body, .. } = request;
+        self.played.last_step = Some(StepId::of(&request));
         let allowed = match body.get("maxWaitMs").and_then(Value::int) {
             Some(ms) => Duration::from_millis(ms.try_into().unwrap_or_default()).min(LONGEST_WAIT) + BEHIND,
             None if ["JoinGroup", "SyncGroup"].contains(&ask.api.as_str()) => LONGEST_WAIT + BEHIND,
@@ -203,22 +213,39 @@ impl<'a> Player<'a> {
         let (timeout, began) = (self.cluster.timeout.max(allowed), Instant::now());
         let received = self.session.set_timeout(link, timeout).map_err(anyhow::Error::from);
         received.and_then(|()| self.session.receive(link, |response| self.names.incoming(response))).map_err(|why| {
+            let undecodable = why.downcast_ref::<Undecodable>();
+            let reason = match undecodable {
+                Some(Undecodable { why, .. }) => format!("cannot decode the response: {why}"),
+                None => why.to_string(),
+            };
+            let what = format!("'{}' ({} {version}): {}", ask.sentence, ask.api, shortened(&reason, 160));
+            if self.sent[request.place].1 == Use::Incorrect {
+                return Halt::Diverged(what);
+            }
             if has_timed_out(began, timeout) {
                 self.routes.unanswered = Some(Unanswered { api: ask.api.clone(), version, waited: timeout });
             }
-            Halt::Broken(format!("'{}' ({} {version}): {}", ask.sentence, ask.api, shortened(&why.to_string(), 160)))
+            self.played.broken_exchange = Some(self.exchange(&request, undecodable.map(|error| error.bytes.clone())));
+            Halt::Broken(what)
         })
+    }
+
+    fn exchange(&self, request: &Request<'_>, response: Option<String>) -> Exchange {
+        let fields = request.ask.request().map_or(&[][..], |message| &message.fields);
+        let mut sent = as_sent(fields, &request.body, request.sent_as);
+        self.names.incoming(&mut sent);
+        Exchange { request: sent.to_string(), response }
     }
 
     /// Compares a response with the recordings of both Kafka versions, and returns the milder difference.
     fn compare(&self, api: &Api, usage: Use, received: &Received<'_>) -> (Effect, Detail) {
         let Request { ask, version, body, .. } = &received.request;
-        let key = Response { sentence: ask.sentence.clone(), version: *version, body: Value::Null };
         let compare = |recorded| match usage {
             Use::Compare => harm::compare(api, body, recorded, &received.normalised),
-            Use::Effect => harm::compare_effects(recorded, &received.normalised),
+            Use::Effect | Use::Incorrect => harm::compare_effects(recorded, &received.normalised),
         };
-        let compared = self.recordings.iter().filter_map(|recording| recording.get(&key)).map(compare);
+        let compared =
+            self.recordings.iter().filter_map(|recording| recording.of_step(&ask.sentence, *version)).map(compare);
         let closest = compared.min_by_key(|(effect, _)| *effect);
         match closest.unwrap_or((Effect::Diverges, Detail::of("it was not recorded"))) {
             // The recorded response satisfies `until`, so a response that differs harmlessly from it is good enough.
@@ -235,7 +262,10 @@ impl<'a> Player<'a> {
     /// must not be repeated, and otherwise whether its receiver may have changed.
     fn should_repeat(&self, api: &Api, received: &Received<'_>, effect: Effect) -> Option<bool> {
         let elapsed = received.request.began.elapsed();
-        if effect == Effect::Harmless || received.request.ask.later || elapsed > self.cluster.timeout {
+        let ask = received.request.ask;
+        // If waiting has not helped an earlier version of this step, the cluster is not just behind.
+        let is_hopeless = self.played.harmful.last().is_some_and(|last| last.step.sentence == ask.sentence);
+        if effect == Effect::Harmless || ask.later || is_hopeless || elapsed > self.cluster.timeout {
             return None;
         }
         let has = |errors: &[i64]| codes(&received.full).iter().any(|(_, code)| errors.contains(code));
@@ -255,35 +285,29 @@ impl<'a> Player<'a> {
         effect: Effect,
         Detail { what, brief, kind, is_corrupt }: Detail,
     ) -> Result<(), Halt> {
-        let Request { ask, sent_as, version, mut body, .. } = received.request;
+        let Request { ask, sent_as, version, .. } = received.request;
+        let step = StepId::of(&received.request);
         self.played.compared += usize::from(usage == Use::Compare);
         let diverged = |what: &str| Halt::Diverged(format!("'{}' ({} {sent_as}): {what}", ask.sentence, api.name));
         match effect {
-            Effect::Harmless => {}
+            Effect::Harmless => self.played.passed.extend((usage == Use::Compare).then_some(step)),
             Effect::Diverges if sent_as != version => return Err(Halt::NotOffered(format!("{} {version}", api.name))),
             Effect::Diverges => return Err(diverged(&what)),
             Effect::Harmful => {
                 let halt = diverged(&what);
-                if self.played.harmful.iter().all(|known| known.step != ask.sentence) {
-                    self.names.incoming(&mut body);
-                    body.walk_mut("", &mut |_, value| without_needless_id(value));
-                    let (step, api) = (ask.sentence.clone(), format!("{} {sent_as}", api.name));
-                    let (request, answer) = (body.to_string(), received.normalised.to_string());
-                    self.played.harmful.push(Difference { step, api, request, what, answer, brief, kind, is_corrupt });
-                }
-                let key = Response { sentence: ask.sentence.clone(), version, body: Value::Null };
+                let exchange = self.exchange(&received.request, Some(received.full.to_string()));
+                self.played.harmful.push(Difference { step, exchange, what, brief, kind, is_corrupt });
                 let is_refused = |response| harm::first_error(response).is_some();
-                let both_refuse =
-                    is_refused(&received.normalised) && self.recordings[0].get(&key).is_some_and(is_refused);
-                let goes_on =
-                    (!api.writes || both_refuse) && received.is_awaited && self.played.harmful.len() < MOST_HARMFUL;
+                let recorded = self.recordings[0].of_step(&ask.sentence, version);
+                let both_refuse = is_refused(&received.normalised) && recorded.is_some_and(is_refused);
+                let goes_on = (!api.writes || both_refuse) && received.is_awaited;
                 return if goes_on { Ok(()) } else { Err(halt) };
             }
         }
         match received.lacks {
             Some(_) if sent_as != version => Err(Halt::NotOffered(format!("{} {version}", api.name))),
             Some(missing) => Err(diverged(&missing)),
-            None => self.follow_topics(api, body, &received.full),
+            None => self.follow_topics(api, received.request.body, &received.full),
         }
     }
 
@@ -312,14 +336,6 @@ impl<'a> Player<'a> {
             self.routes.wait_for(&name, usize::try_from(count).unwrap_or(1))?;
         }
         Ok(())
-    }
-}
-
-/// A script gives both the name and the id of a topic, for old and new versions. A reader needs only the name.
-fn without_needless_id(topic: &mut Value) {
-    let has_name = topic.get("name").or(topic.get("topic")).and_then(Value::text).is_some();
-    if let (true, Value::Map(fields)) = (has_name, topic) {
-        fields.retain(|(name, _)| name != "topicId");
     }
 }
 

@@ -15,18 +15,27 @@ use crate::value::Value;
 /// The pause between two attempts.
 pub(super) const PAUSE: Duration = Duration::from_millis(20);
 
+/// The names of a request's list of topics, and of a topic's list of partitions.
+const TOPIC_LISTS: [&str; 2] = ["topics", "topicData"];
+const PARTITION_LISTS: [&str; 3] = ["partitions", "partitionData", "partitionIndexes"];
+
 /// A topic that the script has created.
 struct Topic {
     id: Option<Value>,
     leaders: BTreeMap<i64, i32>,
 }
 
+/// A topic's name on the cluster, and the index of one of its partitions.
+type Partition = (String, i64);
+
 pub(super) struct Routes<'a> {
     cluster: &'a ClusterInfo,
     /// The broker for requests that any broker takes.
     pub home: i32,
-    /// The leader that received the last request. It has the script's fetch sessions.
+    /// The leader that received the last request.
     leader: i32,
+    /// The partitions with which the last fetch session began. Their leader has the session.
+    session: BTreeSet<Partition>,
     topics: BTreeMap<String, Topic>,
     /// For groups and for transactional ids, the first name and its coordinator.
     coordinators: BTreeMap<Named, (String, i32)>,
@@ -52,6 +61,27 @@ pub(super) fn offered(cluster: &ClusterInfo, api: &str) -> Option<RangeInclusive
     Some(*first.max(message.versions.start())..=*last.min(message.versions.end())).filter(|both| !both.is_empty())
 }
 
+/// Whether a request belongs to a fetch session that an earlier one has begun.
+pub(super) fn continues_session(body: &Value) -> bool {
+    body.get("sessionId").is_some_and(|id| *id != Value::Int(0))
+}
+
+/// The index in an element of a list of partitions.
+fn index_in(element: &Value) -> i64 {
+    let field = ["index", "partition", "partitionIndex"].iter().find_map(|field| element.get(field));
+    field.unwrap_or(element).int().unwrap_or(0)
+}
+
+/// Keeps only some elements in the lists with these names.
+fn retain(map: &mut Value, lists: &[&str], keeps: &dyn Fn(&Value) -> bool) {
+    let Value::Map(fields) = map else { return };
+    for (_, list) in fields.iter_mut().filter(|(name, _)| lists.contains(&name.as_str())) {
+        if let Value::List(elements) = list {
+            elements.retain(keeps);
+        }
+    }
+}
+
 fn succeeded(response: &Value) -> bool {
     codes(response).iter().all(|(_, code)| *code == 0)
 }
@@ -63,6 +93,7 @@ impl<'a> Routes<'a> {
             cluster,
             home,
             leader: home,
+            session: BTreeSet::new(),
             topics,
             coordinators,
             in_first_epoch: true,
@@ -77,35 +108,74 @@ impl<'a> Routes<'a> {
         self.cluster.brokers.get(&node).map(String::as_str).ok_or_else(unknown)
     }
 
-    /// The broker for a request. None if its partitions have different leaders.
+    /// The broker for a request. None if its partitions have different leaders, or might have in another run.
     pub(super) fn receiver(&mut self, api: &Api, body: &Value) -> Option<i32> {
         match api.receiver {
             Receiver::Any => Some(self.home),
             Receiver::Controller => Some(self.cluster.controller),
             Receiver::Coordinator(kind) => Some(self.coordinators.get(&kind).map_or(self.home, |(_, node)| *node)),
             Receiver::Leader => {
-                let leaders = self.leaders(body);
+                let mut partitions = self.partitions(body);
+                if continues_session(body) {
+                    partitions.extend(self.session.iter().cloned());
+                }
+                let leaders = BTreeSet::from_iter(partitions.iter().filter_map(|partition| self.leader_of(partition)));
+                // If the cluster chooses the leaders, a common one is luck, on which no verdict may depend.
+                let chooses_leaders = self.cluster.brokers.len() > 1 && !self.cluster.assigns_replicas;
+                if leaders.len() > 1 || chooses_leaders && partitions.len() > 1 {
+                    return None;
+                }
+                if body.get("sessionEpoch") == Some(&Value::Int(0)) {
+                    self.session = partitions;
+                }
                 self.leader = leaders.first().copied().unwrap_or(self.leader);
-                (leaders.len() <= 1).then_some(self.leader)
+                Some(self.leader)
             }
         }
     }
 
-    fn leaders(&self, body: &Value) -> BTreeSet<i32> {
-        let mut leaders = BTreeSet::new();
-        for named in body.list("topics").iter().chain(body.list("topicData")) {
-            let by_name = named.get("name").or(named.get("topic")).and_then(|name| self.topics.get(name.text()?));
-            let by_id =
-                || self.topics.values().find(|topic| topic.id.is_some() && topic.id.as_ref() == named.get("topicId"));
-            let Some(topic) = by_name.or_else(by_id) else { continue };
-            for partition in
-                ["partitions", "partitionData", "partitionIndexes"].iter().flat_map(|list| named.list(list))
-            {
-                let field = ["index", "partition", "partitionIndex"].iter().find_map(|field| partition.get(field));
-                leaders.extend(topic.leaders.get(&field.unwrap_or(partition).int().unwrap_or(0)));
+    /// One request for each existing partition of this request.
+    pub(super) fn split(&self, body: &Value) -> Vec<Value> {
+        let only = |wanted: Partition| {
+            let mut part = body.clone();
+            retain(&mut part, &TOPIC_LISTS, &|topic| self.name_in(topic) == Some(&wanted.0));
+            for list in TOPIC_LISTS {
+                part.each_mut(list, &mut |topic| retain(topic, &PARTITION_LISTS, &|one| index_in(one) == wanted.1));
             }
+            part
+        };
+        self.partitions(body).into_iter().map(only).collect()
+    }
+
+    /// The existing partitions that a request names.
+    fn partitions(&self, body: &Value) -> BTreeSet<Partition> {
+        let mut partitions = BTreeSet::new();
+        for topic in TOPIC_LISTS.iter().flat_map(|list| body.list(list)) {
+            let Some(name) = self.name_in(topic) else { continue };
+            let named = PARTITION_LISTS.iter().flat_map(|list| topic.list(list));
+            partitions.extend(named.map(|partition| (name.clone(), index_in(partition))));
         }
-        leaders
+        partitions.retain(|partition| self.leader_of(partition).is_some());
+        partitions
+    }
+
+    /// The name of the script's topic that an element of a request stands for.
+    fn name_in(&self, element: &Value) -> Option<&String> {
+        let name = element.get("name").or(element.get("topic")).and_then(Value::text);
+        let has_id = |topic: &Topic| topic.id.is_some() && topic.id.as_ref() == element.get("topicId");
+        let by_name = name.and_then(|name| self.topics.get_key_value(name));
+        by_name.or_else(|| self.topics.iter().find(|(_, topic)| has_id(topic))).map(|(name, _)| name)
+    }
+
+    fn leader_of(&self, (topic, index): &Partition) -> Option<i32> {
+        self.topics.get(topic)?.leaders.get(index).copied()
+    }
+
+    /// Gets the id of a new idempotent producer.
+    pub(super) fn new_producer_id(&mut self) -> Result<i64, Halt> {
+        let body = "{transactionalId: null, transactionTimeoutMs: 60000}";
+        let response = self.until("a producer id", self.home, ("InitProducerId", 4), body, succeeded)?;
+        Ok(response.get("producerId").and_then(Value::int).unwrap_or(-1))
     }
 
     /// The first of these names that has the same coordinator as the script's other names of this kind.

@@ -52,9 +52,21 @@ impl Part {
         }
     }
 
+    /// What the part checks, in one sentence.
+    pub fn about(self) -> &'static str {
+        match self {
+            Part::Responses => "The broker gives Apache Kafka's recorded responses.",
+            Part::Guarantees => "The broker keeps Kafka's guarantees, one by one.",
+            Part::Timed => "The cluster reacts to single faults in time.",
+            Part::Differential => "Every field of lookups and fetches agrees with a reference log.",
+            Part::Focused => "Simulations of restarts, the quorum, transactions or share groups show no anomaly.",
+            Part::Simulations => "The model explains each step under random faults, and no client sees an anomaly.",
+        }
+    }
+
     /// The name in JSON ids, JUnit names and file names. The parts that a real cluster has too are named as in the ids
     /// of its checks.
-    fn id(self) -> &'static str {
+    pub fn id(self) -> &'static str {
         match self {
             Part::Responses => "answers",
             Part::Guarantees => "promises",

@@ -126,7 +126,7 @@ impl<'a> Group<'a> {
                 if time::now() >= progress.unwrap_or(began) + within {
                     return Err(self.stuck(&names, began.elapsed()));
                 } else if time::now() + SLOW >= self.probe.deadline() {
-                    return Err(NotPassed::incomplete("the group is slow to form: it needs more --seconds"));
+                    return Err(NotPassed::too_slow("the group is slow to form: it needs more --seconds"));
                 }
                 time::sleep(PAUSE).await;
             }

@@ -66,7 +66,7 @@ pub(super) fn judge(mut check: Check, part: Part, seen: &Observed, broken_off: O
         let example = |found: &Found| {
             let what = format!("{name}: {}", found.what);
             let cause = known.cloned().unwrap_or_else(|| Cause::violation(&check.id, Some(name), &what));
-            Example { what, operations: found.subject.witness(&seen.operations), cause, response: None }
+            Example { what, operations: found.subject.witness(&seen.operations), cause, step: None, response: None }
         };
         let shortest = found.iter().take(CANDIDATES).map(example).min_by_key(|example| example.operations.len());
         check.examples.extend(shortest);
@@ -99,7 +99,7 @@ fn obstacle(part: Part, seen: &Observed, stuck: Option<&Vec<Found>>) -> Option<N
 type Judged = (Vec<Found>, Result<String, NotPassed>);
 
 fn enough(is_enough: bool, counted: String) -> Result<String, NotPassed> {
-    if is_enough { Ok(counted) } else { Err(NotPassed::incomplete(format!("too few operations succeeded: {counted}"))) }
+    if is_enough { Ok(counted) } else { Err(NotPassed::too_slow(format!("too few operations succeeded: {counted}"))) }
 }
 
 fn stuck<'a>(
