@@ -130,7 +130,7 @@ fn sections_of(file: &'static str, page: &'static str) -> Vec<Section> {
 
 fn checked_by(rule: Rule) -> &'static str {
     match rule.judge() {
-        Judge::Model | Judge::ModelAlone => "model",
+        Judge::Model | Judge::ModelAlone | Judge::KafkaModel => "model",
         Judge::Test => "test",
     }
 }

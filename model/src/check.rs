@@ -20,6 +20,7 @@
 //! | file | holds |
 //! |---|---|
 //! | `request.rs`, `report.rs` | what [`run`] takes, and what it returns |
+//! | `changes.rs` | the rules that a request adds to its protocol, or removes from it |
 //! | `selection.rs` | which models a request is about |
 //! | `search.rs`, `larger.rs` | the search of one bound; the bounds that only the reduction can finish |
 //! | `mutants.rs` | the search of a model without one rule |
@@ -28,6 +29,7 @@
 //! | `subject.rs`, `violation.rs`, `threads.rs` | what the survey and the simulation share |
 //! | `probe.rs` | all invariants that a bound violates, for the specs |
 
+mod changes;
 mod harms;
 mod larger;
 pub mod liveness;
@@ -53,6 +55,7 @@ use crate::keys;
 use crate::rules::Rules;
 use search::Searcher;
 
+pub use changes::Changes;
 pub use harms::{GUARANTEES, when_not_guaranteed};
 pub(crate) use harms::{Harms, Watch, watched};
 pub use mutants::{Planned, planned};
@@ -75,13 +78,13 @@ pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, 
         models.extend(for_model!(model, request.protocol, check_model(&mut searcher))?);
     }
 
-    let is_scope = request.bound.is_empty() && request.mutants == Mutants::None;
+    let is_scope = request.bound.is_empty() && request.mutants == Mutants::None && request.changes.is_empty();
     let is_vacuous = is_scope && lacks_a_witness(&models);
     let mut report = Report {
         unexplored: unexplored(&models),
         models,
         counterexamples: searcher.counterexamples,
-        ..Report::new(request.protocol)
+        ..Report::of(request)
     };
     report.ok = !report.violated() && report.complete() && !is_vacuous;
     Ok(report)

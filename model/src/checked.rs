@@ -33,7 +33,7 @@ pub(crate) trait Checked:
     const GOAL: &'static str;
     /// What liveness assumes, in words.
     const ASSUMES: &'static [&'static str];
-    type Bound: Copy;
+    type Bound: Copy + Send + Sync;
 
     /// The defaults for a custom bound.
     fn base() -> Self::Bound;

@@ -42,6 +42,10 @@ const LACKING_FOR_SERVERS: &[Rule] = &[
     Rule::QuorumRemovedStands,
     Rule::QuorumObserverTimesOut,
     Rule::QuorumObserverStands,
+    Rule::FetchOneStep,
+    Rule::ReassignmentNewLists,
+    Rule::ConfigWithMetadata,
+    Rule::FetchKnownBrokerEpoch,
 ];
 
 /// The rules in [`LACKING`] whose invariants are about what clients have seen. A trace does not show that, so the oracle

@@ -20,11 +20,14 @@
 //! The states of replication, groups, transactions and the quorum are documented in their modules. The fields of the
 //! other states, and their actions, may change in any release: read them with [`KafkaModel::nodes`].
 
+mod changed;
+
 use std::fmt::Debug;
 
 use bellwether_trace::Rule;
 use stateright::{Model, Property};
 
+pub use self::changed::{Changed, ChangedAction};
 use crate::checked::Checked;
 #[doc(inline)]
 pub use crate::compaction::Compaction;
@@ -36,12 +39,14 @@ use crate::engine::Explore;
 pub use crate::exactly_once::ExactlyOnce;
 #[doc(no_inline)]
 pub use crate::groups::Groups;
+use crate::kafka::Protocol;
 use crate::keys;
 #[doc(no_inline)]
 pub use crate::quorum::Quorum;
 #[doc(no_inline)]
 pub use crate::replication::Replication;
-use crate::rules::Rules;
+#[doc(inline)]
+pub use crate::replication::kafka::{KafkaAction, KafkaReplication, KafkaState};
 #[doc(inline)]
 pub use crate::shares::Shares;
 #[doc(no_inline)]
@@ -49,11 +54,21 @@ pub use crate::transactions::Transactions;
 
 /// What all seven models offer. Only this crate implements it.
 pub trait KafkaModel: Explore + sealed::Sealed {
+    /// The model of the same protocol in Apache Kafka 4.4. Only that of replication has a type of its own.
+    type OnKafka: KafkaModel;
+
     /// Bellwether's protocol within a bound, which is written as for `check --bound`, such as `brokers=2 acks=1`. Other
     /// keys keep their defaults. The error says what is wrong with the bound.
     ///
     /// An invariant's property fails wherever the invariant is false, also where `check` says "not guaranteed".
     fn within(bound: &str) -> Result<Self, String>;
+
+    /// Like [`within`](Self::within), for Apache Kafka 4.4: the model of `check --as kafka-4.4`.
+    fn kafka_within(bound: &str) -> Result<Self::OnKafka, String>;
+
+    /// The same model with a rule that Kafka lacks.
+    #[must_use]
+    fn with(self, rule: Rule) -> Self;
 
     /// The same model without one rule.
     #[must_use]
@@ -64,7 +79,22 @@ pub trait KafkaModel: Explore + sealed::Sealed {
 
     /// The same model with one more property.
     fn with_property(self, property: Property<Self>) -> WithProperties<Self> {
-        WithProperties { properties: self.properties(), model: self }.with_property(property)
+        WithProperties::new(self).with_property(property)
+    }
+
+    /// The same model, which takes one of its steps only where `allows` returns true.
+    fn with_guard(self, allows: impl Fn(&Self::State, &Self::Action) -> bool + Send + Sync + 'static) -> Changed<Self> {
+        Changed::new(self).with_guard(allows)
+    }
+
+    /// The same model with one more step. `next` returns the states to which it can lead, and none where it is not
+    /// possible. `text` describes the step in a path.
+    fn with_step(
+        self,
+        text: &'static str,
+        next: impl Fn(&Self::State) -> Vec<Self::State> + Send + Sync + 'static,
+    ) -> Changed<Self> {
+        Changed::new(self).with_step(text, next)
     }
 }
 
@@ -72,15 +102,29 @@ mod sealed {
     pub trait Sealed {}
 }
 
-macro_rules! kafka_models {
-    ($($model:ty),*) => {$(
+fn within<M: Checked>(bound: &str, protocol: Protocol) -> Result<M, String> {
+    let bound = M::custom(&keys::translated(&keys::pairs(bound)?)?)?.unwrap_or_else(M::base);
+    Ok(M::with(bound, protocol.rules().without_waivers()))
+}
+
+/// Implements [`KafkaModel`] for a type, whose `within` gives `$protocol`.
+macro_rules! kafka_model {
+    ($model:ty, $protocol:ident, $on_kafka:ty) => {
         impl sealed::Sealed for $model {}
 
         impl KafkaModel for $model {
+            type OnKafka = $on_kafka;
+
             fn within(bound: &str) -> Result<Self, String> {
-                let pairs = keys::pairs(bound)?;
-                let bound = Self::custom(&keys::translated(&pairs)?)?.unwrap_or_else(Self::base);
-                Ok(Self::with(bound, Rules::ALL.without_waivers()))
+                within(bound, Protocol::$protocol)
+            }
+
+            fn kafka_within(bound: &str) -> Result<$on_kafka, String> {
+                within(bound, Protocol::Kafka44)
+            }
+
+            fn with(self, rule: Rule) -> Self {
+                self.with_rules(Show::rules(&self).with(rule))
             }
 
             fn without(self, rule: Rule) -> Self {
@@ -91,10 +135,17 @@ macro_rules! kafka_models {
                 Show::nodes(self, state)
             }
         }
-    )*};
+    };
 }
 
-kafka_models!(Replication, Groups, Transactions, Quorum, Shares, Compaction, ExactlyOnce);
+kafka_model!(Replication, Design, KafkaReplication);
+kafka_model!(KafkaReplication, Kafka44, Self);
+kafka_model!(Groups, Design, Self);
+kafka_model!(Transactions, Design, Self);
+kafka_model!(Quorum, Design, Self);
+kafka_model!(Shares, Design, Self);
+kafka_model!(Compaction, Design, Self);
+kafka_model!(ExactlyOnce, Design, Self);
 
 /// A model with its own properties, and with yours. In the Explorer, it describes each step in words.
 pub struct WithProperties<M: Model> {
@@ -103,6 +154,10 @@ pub struct WithProperties<M: Model> {
 }
 
 impl<M: Model> WithProperties<M> {
+    fn new(model: M) -> Self {
+        WithProperties { properties: model.properties(), model }
+    }
+
     /// Adds another property.
     ///
     /// # Panics
@@ -114,6 +169,13 @@ impl<M: Model> WithProperties<M> {
         assert!(self.properties.iter().all(|known| known.name != property.name), "{} is taken", property.name);
         self.properties.push(property);
         self
+    }
+
+    /// The properties, for a model that evaluates each of them with the condition of the same index.
+    fn properties_with<O: Model>(&self, conditions: [fn(&O, &O::State) -> bool; 64]) -> Vec<Property<O>> {
+        let all = self.properties.iter().zip(conditions);
+        all.map(|(own, condition)| Property { expectation: own.expectation.clone(), name: own.name, condition })
+            .collect()
     }
 
     fn judge(&self, state: &M::State, nth: usize) -> bool {
@@ -146,13 +208,15 @@ impl<M: KafkaModel<Action: Clone>> Model for WithProperties<M> {
         M::State: Debug,
     {
         let after = self.next_state(state, action.clone())?;
-        let nodes = self.model.nodes(&after).into_iter().map(|node| format!("\n{node}"));
-        Some(format!("{}\n{}", self.model.describe(state, &action, &after), String::from_iter(nodes)))
+        Some(with_nodes(&self.model.describe(state, &action, &after), self.model.nodes(&after)))
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
-        let all = self.properties.iter().zip(crate::numbered_conditions!(Self, Self::judge));
-        all.map(|(own, condition)| Property { expectation: own.expectation.clone(), name: own.name, condition })
-            .collect()
+        self.properties_with(crate::numbered_conditions!(Self, Self::judge))
     }
+}
+
+/// A step for Stateright's Explorer: its text, and then a line for each node.
+fn with_nodes(text: &str, nodes: Vec<Node>) -> String {
+    format!("{text}\n{}", String::from_iter(nodes.into_iter().map(|node| format!("\n{node}"))))
 }

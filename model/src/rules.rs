@@ -11,26 +11,14 @@ const WORDS: usize = Rule::ALL.len().div_ceil(64);
 pub struct Rules {
     off: [u64; WORDS],
     kafka_steps: bool,
-    whole_fetches: bool,
-    whole_applies: bool,
-    epochs_in_fetches: bool,
-    new_reassignment_lists: bool,
     earlier_reassignments: bool,
     waives_invariants: bool,
 }
 
 impl Rules {
     /// The full protocol.
-    pub const ALL: Rules = Rules {
-        off: [0; WORDS],
-        kafka_steps: false,
-        whole_fetches: false,
-        whole_applies: false,
-        epochs_in_fetches: false,
-        new_reassignment_lists: false,
-        earlier_reassignments: false,
-        waives_invariants: true,
-    };
+    pub const ALL: Rules =
+        Rules { off: [0; WORDS], kafka_steps: false, earlier_reassignments: false, waives_invariants: true };
 
     /// These rules without the given one.
     #[must_use]
@@ -50,46 +38,6 @@ impl Rules {
     #[must_use]
     pub(crate) fn with_kafka_steps(self) -> Self {
         Rules { kafka_steps: true, ..self }
-    }
-
-    /// The same rules, for a model of Kafka whose leaders handle each fetch in one step.
-    #[must_use]
-    pub(crate) fn with_whole_fetches(self) -> Self {
-        Rules { whole_fetches: true, ..self }
-    }
-
-    pub(crate) fn has_whole_fetches(self) -> bool {
-        self.whole_fetches
-    }
-
-    /// The same rules, for a model of Kafka whose brokers apply min.insync.replicas together with other metadata.
-    #[must_use]
-    pub(crate) fn with_whole_applies(self) -> Self {
-        Rules { whole_applies: true, ..self }
-    }
-
-    pub(crate) fn has_whole_applies(self) -> bool {
-        self.whole_applies
-    }
-
-    /// The same rules, for a model of Kafka whose brokers fetch only once they know their broker epoch.
-    #[must_use]
-    pub(crate) fn with_epochs_in_fetches(self) -> Self {
-        Rules { epochs_in_fetches: true, ..self }
-    }
-
-    pub(crate) fn has_epochs_in_fetches(self) -> bool {
-        self.epochs_in_fetches
-    }
-
-    /// The same rules, for a model of Kafka in which a reassignment replaces both lists of an earlier one.
-    #[must_use]
-    pub(crate) fn with_new_reassignment_lists(self) -> Self {
-        Rules { new_reassignment_lists: true, ..self }
-    }
-
-    pub(crate) fn keeps_old_reassignment_lists(self) -> bool {
-        self.kafka_steps && !self.new_reassignment_lists
     }
 
     /// The same rules, for the traces of releases up to 7521fc7. Their reassignments wait for every replica that stays,

@@ -24,7 +24,9 @@ fn unread_rules(steps: &BTreeMap<&str, String>, broker: &str) -> Vec<String> {
         let forms = [format!(".holds({name},"), format!(".on({name})"), format!(".respond({name},")];
         let guarded = forms.iter().any(|form| broker.contains(form));
         match (rule.judge(), guarded) {
-            (Judge::ModelAlone, true) => unread.push(format!("{rule}: the broker has it, so it is Judge::Model")),
+            (Judge::ModelAlone | Judge::KafkaModel, true) => {
+                unread.push(format!("{rule}: the broker has it, so it is Judge::Model"))
+            }
             (Judge::Model | Judge::Test, false) => {
                 unread.push(format!("{rule}: no guard of the broker's core reads {name}"));
             }
@@ -43,7 +45,7 @@ fn every_rule_is_read_by_a_model_step_and_by_a_guard_of_the_broker() {
 fn unread_rules_are_reported() {
     let of = |model| Rule::ALL.iter().filter(move |rule| rule.model() == model);
     let steps = of_models(|model| of(model).map(|rule| format!("guard(Rule::{rule:?},")).collect());
-    let guarded = Rule::ALL.iter().filter(|rule| rule.judge() != Judge::ModelAlone);
+    let guarded = Rule::ALL.iter().filter(|rule| matches!(rule.judge(), Judge::Model | Judge::Test));
     let broker: String = guarded.map(|rule| format!("rules.on(Rule::{rule:?})")).collect();
     assert!(unread_rules(&steps, &broker).is_empty());
     if let Some(alone) = Rule::ALL.iter().find(|rule| rule.judge() == Judge::ModelAlone) {
@@ -69,8 +71,10 @@ fn mismatched_mutants(sections: &[Section], mutant: impl Fn(Rule) -> Option<Plan
             (Judge::Model | Judge::ModelAlone, None) => {
                 mismatched.push(format!("{rule}: the model has no mutant without it"))
             }
-            (Judge::Test, Some(_)) => mismatched.push(format!("{rule}: has a mutant, so the model checks it")),
-            (Judge::Test, None) => {}
+            (Judge::Test | Judge::KafkaModel, Some(_)) => {
+                mismatched.push(format!("{rule}: has a mutant, so the model checks it"))
+            }
+            (Judge::Test | Judge::KafkaModel, None) => {}
             (Judge::Model | Judge::ModelAlone, Some(mutant)) => {
                 if (mutant.rule, mutant.model) != (rule, rule.model()) {
                     mismatched.push(format!("{rule}: its mutant lacks {}, of the model {}", mutant.rule, mutant.model));

@@ -16,6 +16,9 @@ pub enum Judge {
     Model,
     /// Like `Model`, but only the model has the rule: the broker has no guard for it.
     ModelAlone,
+    /// By the model of Apache Kafka: the rule forbids a step that only that model has. Bellwether's protocol and the
+    /// broker have no such step, so they need no guard.
+    KafkaModel,
     /// By tests of the broker: the model does not cover what the rule is about.
     Test,
 }

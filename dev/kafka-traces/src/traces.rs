@@ -9,7 +9,7 @@ use bellwether_model::kafka::{LACKING, Protocol};
 use bellwether_model::replication::{self, Rules};
 use bellwether_oracle::reader::read_runs;
 use bellwether_oracle::{RejectedAt, Verdict, accepts, judge, undetectable};
-use bellwether_trace::{Line, Rule, parse_line};
+use bellwether_trace::{Judge, Line, Rule, parse_line};
 
 use crate::cluster::TIMEOUT;
 
@@ -54,7 +54,8 @@ pub fn validate_all(folder: &Path, rules: Rules) -> anyhow::Result<Vec<Verdict>>
 
 /// The rules of replication that Kafka lacks, and that a trace can show it to lack.
 pub fn lacking_rules() -> impl Iterator<Item = Rule> {
-    LACKING.into_iter().filter(|rule| rule.model() == replication::NAME && undetectable(*rule).is_none())
+    let is_traced = |rule: &Rule| rule.judge() != Judge::KafkaModel && undetectable(*rule).is_none();
+    LACKING.into_iter().filter(|rule| rule.model() == replication::NAME).filter(is_traced)
 }
 
 /// Those of them that would each reject an accepted run, if Kafka's model had them.

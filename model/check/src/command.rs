@@ -63,7 +63,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         let models = check::liveness::liveness(&request, args.scope.is_some(), Some(&tick));
         bar.finish_and_clear();
         let models = models.map_err(Error::msg)?;
-        return liveness::report(&models, request.protocol, start.elapsed(), args.format, args.verbose);
+        return liveness::report(&models, &request, start.elapsed(), args.format, args.verbose);
     }
     match plan {
         Some(Plan::Survey(plan)) => {

@@ -1,8 +1,12 @@
 //! The options that `check` shares with other commands, and the parsers of their values.
 
 use bellwether_model::bound;
+use bellwether_model::check::Changes;
 use bellwether_model::kafka::Protocol;
 use bellwether_model::keys::{self, Pairs};
+use bellwether_trace::Rule;
+
+use crate::report::listed;
 
 /// The values of `--format`.
 #[allow(missing_docs, reason = "clap would print the comment of a value in the help")]
@@ -50,6 +54,38 @@ impl From<As> for Protocol {
             As::Kafka44 => Protocol::Kafka44,
         }
     }
+}
+
+#[allow(missing_docs, reason = "clap would take a comment here for the description of the command")]
+#[derive(clap::Args, Debug)]
+pub struct ChangeArgs {
+    /// With --as kafka-4.4: add a rule that Kafka lacks, to see whether it is a repair. May be repeated
+    #[arg(long, value_name = "RULE", conflicts_with = "mutant")]
+    with: Vec<Rule>,
+    /// Remove a rule from the protocol. May be repeated
+    #[arg(long, value_name = "RULE", conflicts_with = "mutant")]
+    without: Vec<Rule>,
+}
+
+impl ChangeArgs {
+    /// The rules of all arguments.
+    pub fn changes(&self) -> Changes {
+        Changes { with: self.with.clone(), without: self.without.clone() }
+    }
+}
+
+/// Names a protocol and its changes, as in "Apache Kafka 4.4, with the rule elr.assigned".
+pub fn protocol_in_words(protocol: Protocol, changes: &Changes) -> String {
+    let name = match protocol {
+        Protocol::Design => "Bellwether's protocol",
+        Protocol::Kafka44 => "Apache Kafka 4.4",
+    };
+    let phrase = |(word, rules): (&str, &Vec<Rule>)| match &rules[..] {
+        [] => String::new(),
+        [rule] => format!(", {word} the rule {rule}"),
+        _ => format!(", {word} the rules {}", listed(&Vec::from_iter(rules.iter().map(Rule::to_string)))),
+    };
+    format!("{name}{}", [("with", &changes.with), ("without", &changes.without)].map(phrase).concat())
 }
 
 #[allow(missing_docs, reason = "clap would take a comment here for the description of the command")]

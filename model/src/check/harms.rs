@@ -38,7 +38,7 @@ pub const GUARANTEES: [(Invariant, &str); 16] = [
 ];
 
 /// An invariant's place in [`GUARANTEES`]. Those that clients do not notice come last.
-pub(super) fn severity_rank(invariant: Invariant) -> usize {
+pub(crate) fn severity_rank(invariant: Invariant) -> usize {
     GUARANTEES.iter().take_while(|(known, _)| *known != invariant).count()
 }
 
@@ -233,7 +233,7 @@ fn is_harmed<M: Harms, const I: usize>(Asked { model, .. }: &Asked<M, Watch<M>>,
 
 /// Whether an `always` invariant is false in a state where it is not guaranteed, or the state is a witness of another.
 #[inline(always)]
-pub(super) fn shows_harm<M: Harms>(model: &M, invariant: Invariant, state: &M::State) -> bool {
+pub(crate) fn shows_harm<M: Harms>(model: &M, invariant: Invariant, state: &M::State) -> bool {
     match invariant.kind() {
         Kind::Always => model.gives_up(invariant, state) && !model.holds(invariant, state),
         _ => model.holds(invariant, state),

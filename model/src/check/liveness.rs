@@ -74,7 +74,7 @@ pub fn liveness(request: &Request, uses_scope: bool, progress: Option<Progress<'
 }
 
 fn run_model<M: Checked>(run: &Run<'_>) -> Result<Liveness, String> {
-    let (request, rules) = (run.request, run.request.protocol.rules());
+    let (request, rules) = (run.request, run.request.rules());
     let (own, mut searches) = (M::custom(&request.bound)?, Vec::new());
     if request.mutants == Mutants::None {
         let usual = if run.uses_scope { M::bounds(request.scope) } else { M::liveness_bounds() };

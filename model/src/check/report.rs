@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
+use super::{Changes, Request};
 use crate::bound::Value;
 use crate::counterexample::Counterexample;
 use crate::kafka::Protocol;
@@ -19,6 +20,9 @@ pub struct Report {
     /// The protocol that was explored.
     #[serde(rename = "as")]
     pub protocol: Protocol,
+    /// The rules that were added to it, or removed from it.
+    #[serde(flatten)]
+    pub changes: Changes,
     /// One report per bound.
     pub models: Vec<ModelReport>,
     /// A shortest path to each violation, and to each loss or duplicate that a bound's configuration allows.
@@ -114,10 +118,16 @@ impl Report {
             command: "check",
             ok: true,
             protocol,
+            changes: Changes::default(),
             models: Vec::new(),
             counterexamples: Vec::new(),
             unexplored: BTreeMap::new(),
         }
+    }
+
+    /// A report on a request, before its searches.
+    pub(super) fn of(request: &Request) -> Report {
+        Report { changes: request.changes.clone(), ..Report::new(request.protocol) }
     }
 
     /// Whether something is broken, rather than undecided.

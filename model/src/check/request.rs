@@ -4,9 +4,11 @@ use std::time::Duration;
 
 use bellwether_trace::{Invariant, Rule};
 
+use super::Changes;
 use crate::bound::Scope;
 use crate::kafka::Protocol;
 use crate::keys::{self, Pairs};
+use crate::rules::Rules;
 
 /// A request to check models.
 #[derive(Clone, Debug)]
@@ -15,6 +17,8 @@ pub struct Request {
     pub models: Vec<String>,
     /// The protocol whose models are explored.
     pub protocol: Protocol,
+    /// The rules that are added to the protocol, or removed from it.
+    pub changes: Changes,
     /// The scope, unless a custom bound is given.
     pub scope: Scope,
     /// The keys and values of a custom bound. All other keys keep their values from the model's `BASE`.
@@ -69,6 +73,7 @@ impl Default for Request {
         Request {
             models: Vec::new(),
             protocol: Protocol::Design,
+            changes: Changes::default(),
             scope: Scope::Quick,
             bound: Vec::new(),
             mutants: Mutants::None,
@@ -84,6 +89,11 @@ impl Default for Request {
 }
 
 impl Request {
+    /// The rules of the protocol, with the request's changes.
+    pub fn rules(&self) -> Rules {
+        self.changes.applied_to(self.protocol)
+    }
+
     /// Whether a search uses the reduction, if its model has one.
     pub fn uses_reduction(&self) -> bool {
         self.engine == Engine::Own { reduction: true } && self.symmetry

@@ -6,7 +6,6 @@ use super::{Engine, LevelReport, ModelReport, PropertyReport, PropertyResult, Re
 use crate::checked::Checked;
 use crate::counterexample::Counterexample;
 use crate::engine::{Cut, Level, Options, Outcome, Progress, Trail, explore, explore_with_stateright};
-use crate::kafka::Protocol;
 use crate::rules::Rules;
 
 /// Runs the searches of a request, and collects their counterexamples.
@@ -22,10 +21,10 @@ impl<'a> Searcher<'a> {
     pub(super) fn new(request: &'a Request, progress: Option<Progress<'a>>) -> Self {
         Searcher {
             request,
-            rules: request.protocol.rules(),
-            // Like a mutant, Kafka's protocol is expected to break an invariant. The states after a violation add little
-            // information.
-            stops_at_violation: request.protocol != Protocol::Design,
+            rules: request.rules(),
+            // Like a mutant, a protocol that lacks rules is expected to break an invariant. The states after a violation
+            // add little information.
+            stops_at_violation: request.rules() != Rules::ALL,
             progress,
             counterexamples: Vec::new(),
         }

@@ -2,7 +2,8 @@
 
 use bellwether_trace::{Kind, Rule};
 
-use super::{Mutants, Request, planned};
+use super::changes::check_removable;
+use super::{Mutants, Request};
 use crate::kafka::Protocol;
 use crate::{compaction, exactly_once, groups, keys, quorum, replication, shares, transactions};
 
@@ -41,6 +42,7 @@ pub(super) fn asked_models(request: &Request) -> Result<Vec<&'static str>, Strin
             return Err(format!("{invariant} is not an invariant of the model {other}"));
         }
         asked = vec![model];
+        request.changes.check(request.protocol, &asked)?;
     }
     Ok(asked)
 }
@@ -58,10 +60,12 @@ pub(super) fn selected(request: &Request) -> Result<Vec<&'static str>, String> {
         return Err(format!("unknown model '{unknown}'; available are {}", MODELS.join(", ")));
     }
     let asked = named_or_implied(request);
-    let Mutants::One(rule) = request.mutants else { return Ok(asked) };
-    if planned(rule).is_none() {
-        return Err(format!("{rule} is checked by tests of the broker: no model covers it"));
+    if !request.changes.is_empty() && request.mutants != Mutants::None {
+        return Err("a mutant lacks exactly one rule: leave out --mutant, and remove its rule with --without".into());
     }
+    request.changes.check(request.protocol, &asked)?;
+    let Mutants::One(rule) = request.mutants else { return Ok(asked) };
+    check_removable(rule)?;
     if !request.models.is_empty() && !asked.contains(&rule.model()) {
         return Err(format!("{rule} belongs to the model {}", rule.model()));
     }
@@ -69,17 +73,24 @@ pub(super) fn selected(request: &Request) -> Result<Vec<&'static str>, String> {
 }
 
 /// The models to check: the ones that the request names, or else the first model that has all keys of the request's
-/// bound, or else all models.
+/// bound, or else all models. If the request changes rules, only the models of those rules are implied.
 fn named_or_implied(request: &Request) -> Vec<&'static str> {
     if !request.models.is_empty() {
         return MODELS.iter().copied().filter(|m| request.models.iter().any(|asked| asked == m)).collect();
     }
+    let changes = &request.changes;
+    let is_implied = |model: &&str| match request.breaks {
+        _ if changes.is_empty() => true,
+        Some(invariant) => invariant.model() == *model,
+        None => changes.rules().any(|rule| rule.model() == *model),
+    };
+    let implied = Vec::from_iter(MODELS.iter().copied().filter(is_implied));
     if request.bound.is_empty() {
-        return MODELS.to_vec();
+        return implied;
     }
     let has_keys = |model: &&str| {
         let keys = keys::keys(model, Protocol::Design);
         request.bound.iter().all(|(key, _)| keys.iter().any(|known| known.key == key))
     };
-    vec![MODELS.iter().copied().find(has_keys).unwrap_or(replication::NAME)]
+    vec![implied.iter().copied().find(has_keys).or(implied.first().copied()).unwrap_or(replication::NAME)]
 }

@@ -25,7 +25,7 @@ use serde::Serialize;
 use super::selection::asked_models;
 use super::subject::{Configuration, Subject};
 use super::threads::{locked, on_threads};
-use super::violation::{Repair, Violation};
+use super::violation::{Violation, repairs};
 use super::{Mutants, Report, Request, planned};
 use crate::counterexample::Counterexample;
 use crate::keys;
@@ -131,7 +131,7 @@ pub fn simulate(
     let every_model = Vec::from_iter(0..subjects.len());
     let (mut found, mut mutants) = (Vec::new(), Vec::new());
     match request.mutants {
-        Mutants::None => found = run.follow(&every_model, protocol.rules(), &is_asked),
+        Mutants::None => found = run.follow(&every_model, request.rules(), &is_asked),
         Mutants::One(rule) => mutants.push(run.mutant(0, rule, &is_asked, &mut found)),
         Mutants::All => {
             for planned in Rule::ALL.iter().filter_map(|rule| planned(*rule)) {
@@ -158,7 +158,7 @@ pub fn simulate(
         }
         _ => simulation.mutants.iter().all(|mutant| mutant.caught_by.is_some()),
     };
-    Ok((Report { ok, counterexamples, unexplored, ..Report::new(protocol) }, simulation))
+    Ok((Report { ok, counterexamples, unexplored, ..Report::of(request) }, simulation))
 }
 
 /// What all batches of one model have reached.
@@ -264,7 +264,7 @@ impl Run<'_> {
         let mut random = Random::new(self.plan.seed, subject.name).split(number);
         let bound = self.custom[nth].clone().unwrap_or_else(|| bounds::large_bound(subject, &mut random));
         let is_repaired = rules.has_kafka_steps() && random.once_in(REPAIRED);
-        let rules = if is_repaired { Repair::all(subject.name).iter().fold(rules, Repair::add_to) } else { rules };
+        let rules = if is_repaired { repairs(subject.name).into_iter().fold(rules, Rules::with) } else { rules };
         let paths = self.plan.paths.map_or(BATCH, |all| BATCH.min(all - number * BATCH));
         let batch = Batch { bound: &bound, rules, paths, random, is_wanted };
         let walked = subject.walk(&batch);

@@ -186,8 +186,8 @@ pub fn bounds(model: &str, protocol: Protocol, plan: &Plan) -> Vec<String> {
 pub fn survey(request: &Request, plan: &Plan, progress: &(dyn Fn(&Counts) + Sync)) -> Result<(Report, Survey), String> {
     let protocol = request.protocol;
     let (mutant, rules) = match request.mutants {
-        Mutants::None => (None, protocol.rules()),
-        Mutants::One(rule) => (Some(rule), protocol.rules().without(rule)),
+        Mutants::None => (None, request.rules()),
+        Mutants::One(rule) => (Some(rule), request.rules().without(rule)),
         Mutants::All => return Err("a survey switches off one rule at a time: name that rule".to_owned()),
     };
     let subjects: Vec<Subject> = selected(request)?.into_iter().map(|name| Subject::of(name, protocol)).collect();
@@ -297,7 +297,7 @@ pub fn survey(request: &Request, plan: &Plan, progress: &(dyn Fn(&Counts) + Sync
     let ok =
         if mutant.is_some() { survey.counts.violated > 0 } else { survey.counts.violated == 0 && survey.is_complete() };
     let unexplored = unexplored.into_map();
-    Ok((Report { ok, models: reports, counterexamples, unexplored, ..Report::new(protocol) }, survey))
+    Ok((Report { ok, models: reports, counterexamples, unexplored, ..Report::of(request) }, survey))
 }
 
 impl Survey {

@@ -8,8 +8,6 @@ use serde::{Serialize, Serializer};
 use super::has_rule;
 use crate::bound::Value;
 use crate::kafka::LACKING;
-use crate::replication;
-use crate::rules::Rules;
 
 /// A violation that one or more configurations have shown.
 #[derive(Clone, Debug, Serialize)]
@@ -40,7 +38,7 @@ pub enum Cause {
     /// them it found one.
     Unconfirmed(Vec<&'static str>),
     /// With these repairs the invariant holds in the shrunk bound, and none of them can be left out. Each is the id of
-    /// a rule that Kafka lacks, or of a deviation from Kafka, such as `model.fetch-is-one-step`.
+    /// a rule that Kafka lacks.
     ///
     /// For a simulated path, this says only that the path violates nothing with these repairs.
     Known(Vec<&'static str>),
@@ -63,40 +61,7 @@ impl Serialize for Cause {
     }
 }
 
-/// Something that Bellwether's protocol has, and Kafka lacks.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Repair {
-    Rule(Rule),
-    WholeFetch,
-    ReassignmentLists,
-    WholeApply,
-    EpochInFetch,
-}
-
-impl Repair {
-    pub(super) fn all(model: &str) -> Vec<Repair> {
-        let rules = LACKING.into_iter().filter(|rule| has_rule(model, *rule)).map(Repair::Rule);
-        let steps = [Repair::WholeFetch, Repair::ReassignmentLists, Repair::WholeApply, Repair::EpochInFetch];
-        rules.chain(steps.into_iter().filter(|_| model == replication::NAME)).collect()
-    }
-
-    pub(super) fn id(self) -> &'static str {
-        match self {
-            Repair::Rule(rule) => rule.id(),
-            Repair::WholeFetch => "model.fetch-is-one-step",
-            Repair::ReassignmentLists => "broker.reassignment-lists",
-            Repair::WholeApply => "model.apply-is-one-step",
-            Repair::EpochInFetch => "model.fetch-has-broker-epoch",
-        }
-    }
-
-    pub(super) fn add_to(rules: Rules, repair: &Repair) -> Rules {
-        match repair {
-            Repair::Rule(rule) => rules.with(*rule),
-            Repair::WholeFetch => rules.with_whole_fetches(),
-            Repair::ReassignmentLists => rules.with_new_reassignment_lists(),
-            Repair::WholeApply => rules.with_whole_applies(),
-            Repair::EpochInFetch => rules.with_epochs_in_fetches(),
-        }
-    }
+/// The rules of a model that Kafka lacks.
+pub(super) fn repairs(model: &str) -> Vec<Rule> {
+    LACKING.into_iter().filter(|rule| has_rule(model, *rule)).collect()
 }

@@ -7,7 +7,6 @@ use serde::Serialize;
 use crate::bound::Value;
 use crate::check::Report;
 use crate::checked::{Checked, for_model};
-use crate::kafka::Protocol;
 use crate::rules::Rules;
 
 /// A search that used the reduction.
@@ -38,13 +37,14 @@ pub fn reduced_searches(found: &Report) -> Vec<ReducedSearch<'_>> {
         let uncaught = report.mutants.iter().filter(|mutant| mutant.caught_by.is_none());
         all.extend(uncaught.map(|mutant| search(&mutant.bound, Some(mutant.rule))));
     }
-    all.retain(|search| for_model!(search.model, found.protocol, has_reduction(search, found.protocol)));
+    let rules = found.changes.applied_to(found.protocol);
+    all.retain(|search| for_model!(search.model, found.protocol, has_reduction(search, rules)));
     all
 }
 
-fn has_reduction<M: Checked>(search: &ReducedSearch<'_>, protocol: Protocol) -> bool {
+fn has_reduction<M: Checked>(search: &ReducedSearch<'_>, rules: Rules) -> bool {
     let mut bound = M::least();
-    let rules = search.mutant.and_then(|rule| rule.parse().ok()).into_iter().fold(protocol.rules(), Rules::without);
+    let rules = search.mutant.and_then(|rule| rule.parse().ok()).into_iter().fold(rules, Rules::without);
     search.bound.iter().all(|(key, value)| M::set(&mut bound, key, &value.to_string()).is_ok())
         && M::with(bound, rules).reduction().is_some()
 }

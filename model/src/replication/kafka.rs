@@ -9,7 +9,7 @@ mod own_steps;
 
 use std::sync::LazyLock;
 
-use bellwether_trace::{FetchResult, Invariant};
+use bellwether_trace::{FetchResult, Invariant, Rule};
 use stateright::{Model, Property};
 
 use self::own_steps::OwnState;
@@ -29,8 +29,6 @@ use crate::kafka::Protocol;
 pub struct KafkaReplication {
     /// The steps that both protocols have.
     pub shared: Replication,
-    /// Whether a new leader epoch can fall between the two halves of a fetch. True in Kafka.
-    pub split_fetch: bool,
     /// A proposed fix: a leader forgets its followers' offsets if it has skipped a leader epoch. False in Kafka.
     pub forgets_after_missed_epoch: bool,
 }
@@ -70,11 +68,12 @@ impl KafkaReplication {
     pub fn new(bound: Bound) -> Self {
         let mut shared = Replication::new(bound);
         shared.config.rules = Protocol::Kafka44.rules();
-        KafkaReplication { shared, split_fetch: true, forgets_after_missed_epoch: false }
+        KafkaReplication { shared, forgets_after_missed_epoch: false }
     }
 
+    /// Whether a new leader epoch can fall between the two halves of a fetch.
     pub(super) fn splits_fetches(&self) -> bool {
-        self.split_fetch && !self.shared.config.rules.has_whole_fetches()
+        !self.shared.config.rules.holds(Rule::FetchOneStep)
     }
 
     /// Lists the halves of split fetches that are possible. Only one fetch is split at a time.
@@ -121,6 +120,7 @@ impl KafkaReplication {
                     after.shared.brokers[usize::from(leader)].remote = [None; MAX_BROKERS];
                 }
             }
+            KafkaAction::Check(_) if !self.splits_fetches() => return None,
             KafkaAction::Check(checked) => checked.check(&mut after.shared),
             KafkaAction::Record(checked) => checked.record(&mut after.shared),
             KafkaAction::Own(step) => self.take_own(&mut after, step)?,
@@ -144,6 +144,11 @@ impl KafkaState {
     /// The state without its split fetch.
     pub fn shared(&self) -> &Packed {
         &self.shared
+    }
+
+    /// The same part of the state, for a step of your own to change.
+    pub fn shared_mut(&mut self) -> &mut Packed {
+        &mut self.shared
     }
 
     /// The fetch that is split after an action, which has led to `after`.

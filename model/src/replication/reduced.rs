@@ -38,6 +38,8 @@ use self::live_epochs::LiveEpochs;
 use super::disk_faults::down;
 use super::{Action, BrokerId, BrokerSet, Log, LogLoss, Noted, Packed, Replication, normal, step};
 use crate::engine::{Pace, Reduction};
+use crate::kafka::Protocol;
+use crate::rules::Rules;
 
 /// The rules that the reduction relies on. A mutant without one of them is explored in full.
 const PREMISES: [Rule; 14] = [
@@ -66,6 +68,13 @@ const PREMISES: [Rule; 14] = [
 /// both are on, and in Kafka's model. So a mutant of Bellwether's protocol without one of them is explored in full.
 const LACKING_IN_KAFKA: [Rule; 2] = [Rule::LeaderForgetsFollowers, Rule::IsrKeepsProposal];
 
+/// Whether tests compare the reduction with the full search for such rules: Kafka's, ours, and ours without any one.
+fn is_compared(rules: Rules) -> bool {
+    let (protocol, most) = if rules.has_kafka_steps() { (Protocol::Kafka44, 0) } else { (Protocol::Design, 1) };
+    let all = protocol.rules();
+    Rule::ALL.iter().filter(|rule| all.holds(**rule) && !rules.holds(**rule)).count() <= most
+}
+
 impl Replication {
     /// Whether Bellwether's protocol, or this mutant of it, is explored with the reduction.
     pub(super) fn is_reducible(&self) -> bool {
@@ -78,7 +87,8 @@ impl Replication {
         let bound = &self.bound;
         let plain = bound.reassigns + bound.spares + bound.stale + bound.orphans + bound.copies == 0;
         let quiet_followers = bound.flights == 1 && !bound.follower_reads && !bound.late_reads;
-        plain && quiet_followers && PREMISES.iter().all(|rule| self.config.rules.holds(*rule))
+        let rules = self.config.rules;
+        plain && quiet_followers && is_compared(rules) && PREMISES.iter().all(|rule| rules.holds(*rule))
     }
 
     /// Whether an action leads to nothing that the search does not also reach without it. These are: applying metadata

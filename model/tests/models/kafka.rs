@@ -2,6 +2,7 @@
 
 use bellwether_model::engine::{Explore as _, Options, explore};
 use bellwether_model::kafka::LACKING;
+use bellwether_model::models::KafkaModel as _;
 use bellwether_model::replication::Bound;
 use bellwether_model::replication::kafka::KafkaReplication;
 use bellwether_model::replication::scopes::WITHOUT_ELR;
@@ -24,21 +25,18 @@ fn broken(model: &KafkaReplication) -> Option<(Invariant, Vec<String>)> {
 #[test]
 fn forgetting_the_followers_is_enough_only_if_a_fetch_is_one_step() {
     let kafka = KafkaReplication::new(AGAIN);
-    for split_fetch in [true, false] {
-        let mut unrepaired = kafka.clone();
-        unrepaired.split_fetch = split_fetch;
+    for unrepaired in [kafka.clone(), kafka.clone().with(Rule::FetchOneStep)] {
         assert_eq!(broken(&unrepaired).unwrap().0, Invariant::WeakIsr);
     }
 
     let (mut proposed, mut ours) = (kafka.clone(), kafka);
     proposed.forgets_after_missed_epoch = true;
-    ours.shared.config.rules = bellwether_model::rules::Rules::ALL;
-    for mut repaired in [proposed, ours] {
+    ours.shared.config.rules = bellwether_model::rules::Rules::ALL.without(Rule::FetchOneStep);
+    for repaired in [proposed, ours] {
         let (invariant, steps) = broken(&repaired).unwrap();
         assert_eq!(invariant, Invariant::WeakIsr);
         assert!(steps.iter().any(|step| step.ends_with("without checking again")), "{steps:#?}");
-        repaired.split_fetch = false;
-        assert_eq!(broken(&repaired), None);
+        assert_eq!(broken(&repaired.with(Rule::FetchOneStep)), None);
     }
 }
 

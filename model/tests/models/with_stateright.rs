@@ -112,9 +112,12 @@ mod deep {
         std::fs::write(other.join("Cargo.toml"), manifest).unwrap();
         std::fs::write(other.join("src/bin/manual.rs"), block("```rust\n")).unwrap();
         std::fs::copy(root.join("model/examples/own_property.rs"), other.join("src/bin/example.rs")).unwrap();
+        std::fs::copy(root.join("model/examples/unclean_recovery.rs"), other.join("src/bin/change.rs")).unwrap();
         std::fs::copy(root.join("Cargo.lock"), other.join("Cargo.lock")).unwrap();
 
-        for (program, expected) in [("manual", "Elect"), ("example", "controller: elects broker 1")] {
+        for (program, expected) in
+            [("manual", "Elect"), ("example", "controller: elects broker 1"), ("change", "Comparing the logs: no ack")]
+        {
             let mut cargo = Command::new(env!("CARGO"));
             let output = cargo.args(["run", "--offline", "--bin", program]).current_dir(&other).output().unwrap();
             assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));

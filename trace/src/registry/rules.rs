@@ -31,6 +31,10 @@ registry! {
         /// In each new leader epoch, the leader forgets where its followers' logs ended, even if it was the leader
         /// before.
         LeaderForgetsFollowers = "leader.forgets-followers", Judge::Model, "KIP-320, Partition.makeLeader";
+        /// A leader checks a fetch's leader epoch and records the follower's offset in one step.
+        FetchOneStep = "fetch.one-step", Judge::KafkaModel, "Partition.fetchRecords";
+        /// A broker fetches only once it knows its broker epoch.
+        FetchKnownBrokerEpoch = "fetch.known-broker-epoch", Judge::KafkaModel, "KIP-903, RemoteLeaderEndPoint.scala";
         /// The leader moves its high watermark only past records that every member of the ISR has.
         HighWatermarkReplicated = "high-watermark.replicated", Judge::Model, "Partition.maybeIncrementLeaderHW";
         /// The start of a log never passes its high watermark.
@@ -108,11 +112,17 @@ registry! {
         ReassignmentInSync = "reassignment.in-sync", Judge::Model, "KIP-455, PartitionReassignmentReplicas.java";
         /// Whenever a replica is removed, a new leader epoch starts, even if the leader stays the same.
         ReassignmentNewEpoch = "reassignment.new-epoch", Judge::Model, "KIP-455, PartitionChangeBuilder.java";
+        /// A reassignment that replaces another also replaces both of its lists: the replicas to add, and those to
+        /// remove.
+        ReassignmentNewLists = "reassignment.new-lists", Judge::KafkaModel, "KIP-455, ReplicationControlManager.java";
         /// Only replicas of the partition are in the ELR.
         ElrAssigned = "elr.assigned", Judge::Model, "KIP-966, KIP-455";
         /// A change of min.insync.replicas starts a new partition epoch, so that the controller accepts no ISR that the
         /// leader proposed under the old value.
         ConfigNewPartitionEpoch = "config.new-partition-epoch", Judge::Model, "KIP-966, ConfigurationControlManager.java";
+        /// A replica applies a new min.insync.replicas in one step with the partition changes of the same metadata
+        /// batch.
+        ConfigWithMetadata = "config.with-metadata", Judge::KafkaModel, "BrokerMetadataPublisher.scala";
         /// A change of min.insync.replicas leaves the ELR unchanged if the ISR has fewer members than the new value.
         ConfigKeepsElr = "config.keeps-elr", Judge::Model, "KIP-966, ConfigurationControlManager.java";
         /// A write with acks=all is acknowledged only when the high watermark has passed it.

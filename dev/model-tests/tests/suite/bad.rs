@@ -46,7 +46,7 @@ fn every_rule_with_a_caught_mutant_has_a_bad_trace_or_is_listed_as_untold() {
 
 /// Whether traces cover the rule.
 pub fn is_traced(rule: Rule) -> bool {
-    rule.judge() != bellwether_trace::Judge::Test
+    matches!(rule.judge(), bellwether_trace::Judge::Model | bellwether_trace::Judge::ModelAlone)
 }
 
 fn caught(mutant: &Planned) -> bool {

@@ -10,7 +10,7 @@ use clap::builder::PossibleValuesParser;
 
 use super::drawn::{self, Plan};
 use super::{breaks, liveness};
-use crate::options::{As, BoundArgs, Format, Scope, bytes};
+use crate::options::{As, BoundArgs, ChangeArgs, Format, Scope, bytes};
 
 /// The default of `--max-states` for Stateright's checker, which then needs up to about 2 GB.
 const MOST_STATES_FOR_STATERIGHT: u64 = 2_000_000;
@@ -29,6 +29,7 @@ const MOST_STATES_FOR_STATERIGHT: u64 = 2_000_000;
   bellwether check
   bellwether check --breaks acks.one-is-lost
   bellwether check --as kafka-4.4 --breaks acks.all-is-durable
+  bellwether check --as kafka-4.4 --with isr.keeps-proposal --bound brokers=2 min-isr=1 shrinks=1 elections=1 elr=false
   bellwether check replication --bound acks=all min.insync.replicas=1 brokers=2 crashes=1 lossy=1 shrinks=1
   bellwether check --survey --seed 7 --max-seconds 1800
   bellwether check replication --simulate --max-seconds 60
@@ -53,6 +54,8 @@ pub struct Args {
     /// Which protocol to explore
     #[arg(long = "as", value_enum, default_value_t = As::Design, conflicts_with = "mutant")]
     pub(super) protocol: As,
+    #[command(flatten)]
+    changes: ChangeArgs,
     /// Disable one rule, or each rule in turn, and show what breaks
     #[arg(long, value_name = "RULE|all", value_parser = mutants)]
     mutant: Option<Mutants>,
@@ -125,6 +128,7 @@ impl Args {
         let mut request = Request {
             models: self.models.clone(),
             protocol: self.protocol.into(),
+            changes: self.changes.changes(),
             scope: scope.map_or(defaults.scope, Into::into),
             bound: self.bound.pairs(),
             mutants: self.mutant.unwrap_or(defaults.mutants),

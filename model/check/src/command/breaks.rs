@@ -5,6 +5,7 @@ use bellwether_model::check::{Mutants, Report, Request};
 use bellwether_model::counterexample::Counterexample;
 use bellwether_model::kafka::Protocol;
 use bellwether_model::keys::pairs;
+use bellwether_model::rules::Rules;
 use bellwether_trace::{Invariant, Kind, Rule};
 
 use crate::examples::{self, Cause};
@@ -25,11 +26,13 @@ pub(super) fn aim(request: &mut Request, id: Id, has_scope: bool) -> Result<(), 
     let protocol = request.protocol;
     let invariant = match id {
         Id::Invariant(invariant) => invariant,
-        Id::Rule(rule) if request.mutants == Mutants::None && protocol == Protocol::Design => {
+        Id::Rule(rule) if request.mutants == Mutants::None && request.rules() == Rules::ALL => {
             request.mutants = Mutants::One(rule);
             return Ok(());
         }
-        Id::Rule(rule) => return Err(format!("{rule} is a rule; with --mutant or --as, --breaks takes an invariant")),
+        Id::Rule(rule) => {
+            return Err(format!("{rule} is a rule; with --mutant, --as or --without, --breaks takes an invariant"));
+        }
     };
     request.breaks = Some(invariant);
     let names_other_model = request.models.iter().any(|model| model != invariant.model());
@@ -39,6 +42,9 @@ pub(super) fn aim(request: &mut Request, id: Id, has_scope: bool) -> Result<(), 
     let example = match request.mutants {
         Mutants::All => None,
         Mutants::One(rule) => examples::find(invariant, Cause::Without(rule)),
+        Mutants::None if !request.changes.without.is_empty() => {
+            request.changes.without.iter().find_map(|rule| examples::find(invariant, Cause::Without(*rule)))
+        }
         Mutants::None if protocol == Protocol::Design || invariant.kind() == Kind::Sometimes => {
             examples::of(invariant).find(|example| example.cause != Cause::Kafka)
         }
@@ -46,7 +52,9 @@ pub(super) fn aim(request: &mut Request, id: Id, has_scope: bool) -> Result<(), 
     };
     if let Some(example) = example {
         request.bound = pairs(&example.bound)?;
-        if let Cause::Without(rule) = example.cause {
+        if let Cause::Without(rule) = example.cause
+            && request.changes.is_empty()
+        {
             request.mutants = Mutants::One(rule);
         }
     }

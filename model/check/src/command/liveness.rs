@@ -5,12 +5,13 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use bellwether_model::bound;
+use bellwether_model::check::Request;
 use bellwether_model::check::liveness::{Liveness, Search};
-use bellwether_model::kafka::Protocol;
 use serde_json::json;
 
 use super::summary::with_time;
 use crate::Format;
+use crate::options::protocol_in_words;
 use crate::report::{counted, print, thousands};
 
 /// The default of `--max-memory`. Without symmetry and the reduction, many bounds fit in no machine.
@@ -21,7 +22,7 @@ const ASSUMES: &str =
 
 pub(super) fn report(
     models: &[Liveness],
-    protocol: Protocol,
+    Request { protocol, changes, .. }: &Request,
     elapsed: Duration,
     format: Format,
     verbose: bool,
@@ -31,15 +32,20 @@ pub(super) fn report(
     let mut out = String::new();
     if format == Format::Json {
         let liveness = json!({"assumes": ASSUMES, "models": models});
-        let all =
+        let mut all =
             json!({"command": "check", "ok": code == 0, "as": protocol, "summary": summary, "liveness": liveness});
+        for (key, rules) in [("with", &changes.with), ("without", &changes.without)] {
+            if !rules.is_empty() {
+                all[key] = json!(rules);
+            }
+        }
         writeln!(out, "{all}")?;
     } else {
         writeln!(out, "{summary}")?;
         write_counterexamples(&mut out, models, verbose)?;
         models.iter().try_for_each(|model| write_model(&mut out, model, verbose))?;
         writeln!(out, "\nEvery result assumes that {ASSUMES}.")?;
-        let whose = if protocol == Protocol::Design { "Bellwether's protocol" } else { "Apache Kafka 4.4" };
+        let whose = protocol_in_words(*protocol, changes);
         writeln!(out, "The models are those of {whose}. Nothing is claimed beyond their bounds.")?;
     }
     print(&out)?;

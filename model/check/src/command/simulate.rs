@@ -33,7 +33,7 @@ pub(super) fn summary<'a>(
     if request.mutants == Mutants::All {
         lists.push(List { title: None, lines: table_of_mutants(&simulation.mutants) });
     } else {
-        lists.extend(violations::list(&simulation.violations, found.protocol, request.mutants));
+        lists.extend(violations::list(&simulation.violations, found, request.mutants));
     }
     let mut notes = Vec::new();
     if request.mutants == Mutants::None {

@@ -14,6 +14,7 @@ use bellwether_model::keys::keys;
 use bellwether_trace::{Invariant, Kind};
 
 use super::breaks;
+use crate::options::protocol_in_words;
 use crate::report::{counted, listed};
 
 /// The result names this many mutants that were not caught, and counts the others.
@@ -306,6 +307,9 @@ pub(super) fn assumptions(found: &Report) -> impl Iterator<Item = List> {
 
 /// Says which protocol was explored, if the two differ in the explored models.
 fn protocol(found: &Report) -> Option<String> {
+    if !found.changes.is_empty() {
+        return Some(format!("The model is of {}.", protocol_in_words(found.protocol, &found.changes)));
+    }
     let lacking = LACKING.iter().filter(|rule| explored_models(found).any(|model| has_rule(model, **rule))).count();
     let rules = counted(lacking, "rule");
     (lacking > 0).then(|| match found.protocol {

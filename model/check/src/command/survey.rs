@@ -35,7 +35,7 @@ pub(super) fn summary<'a>(
     let of_model = |name: &&str| Some(format!("{name:<14}{}", in_words(survey.models.get(name)?)));
     let mut lists = vec![List { title: None, lines: MODELS.iter().filter_map(of_model).collect() }];
     lists.extend((!survey.classes.is_empty()).then(|| table(&survey.classes)));
-    lists.extend(violations::list(&survey.violations, found.protocol, mutants));
+    lists.extend(violations::list(&survey.violations, found, mutants));
     if verbose && !survey.simulated.is_empty() {
         let lines = survey.simulated.iter().map(|search| format!("{}: {}", search.model, bound::line(&search.bound)));
         lists.push(List { title: Some("Not finished, and only simulated:".to_owned()), lines: lines.collect() });

@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Invariant, Kind};
+use bellwether_trace::{Invariant, Kind, Rule};
 
 use crate::check::harms::shows_harm;
 use crate::check::subject::{Configuration, Subject};
-use crate::check::violation::{Cause, Repair, Violation};
+use crate::check::violation::{Cause, Violation, repairs};
 use crate::checked::Checked;
 use crate::counterexample::Counterexample;
 use crate::engine::paths::{Failure, Path, Start, Walker};
@@ -45,7 +45,7 @@ pub(in crate::check) struct Walked {
 }
 
 /// Failed paths count as alike if they violate the same invariant, and the same repairs prevent that.
-pub(in crate::check) type Sort = (Invariant, Vec<Repair>);
+pub(in crate::check) type Sort = (Invariant, Vec<Rule>);
 
 pub(in crate::check) struct FailedPath {
     pub(in crate::check) bound: Configuration,
@@ -62,18 +62,17 @@ fn invariant_of<M: Checked>(failure: Failure) -> Invariant {
 }
 
 /// The repairs that a model with these rules lacks. Only Kafka's model has any.
-fn missing<M: Checked>(rules: Rules) -> Vec<Repair> {
-    let is_missing = |repair: &Repair| rules.has_kafka_steps() && Repair::add_to(rules, repair) != rules;
-    Repair::all(M::NAME).into_iter().filter(is_missing).collect()
+fn missing<M: Checked>(rules: Rules) -> Vec<Rule> {
+    repairs(M::NAME).into_iter().filter(|repair| rules.has_kafka_steps() && !rules.holds(*repair)).collect()
 }
 
 /// Whether a path no longer fails with these repairs.
-fn prevent<M: Checked>(repairs: &[Repair], model: &M, path: &Path<M>) -> bool {
-    path.replayed_in(&model.with_rules(repairs.iter().fold(model.rules(), Repair::add_to))).is_none()
+fn prevent<M: Checked>(repairs: &[Rule], model: &M, path: &Path<M>) -> bool {
+    path.replayed_in(&model.with_rules(repairs.iter().copied().fold(model.rules(), Rules::with))).is_none()
 }
 
 /// The repairs of which each alone prevents a path's failure.
-fn sufficient<M: Checked>(model: &M, path: &Path<M>) -> Vec<Repair> {
+fn sufficient<M: Checked>(model: &M, path: &Path<M>) -> Vec<Rule> {
     missing::<M>(model.rules()).into_iter().filter(|repair| prevent(&[*repair], model, path)).collect()
 }
 
@@ -197,7 +196,7 @@ fn cause<M: Checked>(model: &M, path: &Path<M>) -> Cause {
     }
     let each_alone = sufficient(model, path);
     if !each_alone.is_empty() {
-        return Cause::Known(each_alone.into_iter().map(Repair::id).collect());
+        return Cause::Known(each_alone.into_iter().map(Rule::id).collect());
     }
     for repair in needed.clone() {
         let others = Vec::from_iter(needed.iter().copied().filter(|other| *other != repair));
@@ -205,5 +204,5 @@ fn cause<M: Checked>(model: &M, path: &Path<M>) -> Cause {
             needed = others;
         }
     }
-    Cause::Known(needed.into_iter().map(Repair::id).collect())
+    Cause::Known(needed.into_iter().map(Rule::id).collect())
 }

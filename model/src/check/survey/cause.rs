@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Mutex;
 
-use bellwether_trace::Invariant;
+use bellwether_trace::{Invariant, Rule};
 
 use crate::check::subject::{Configuration, Limits, Searched, Subject};
 use crate::check::threads::locked;
-use crate::check::violation::{Cause, Repair};
+use crate::check::violation::{Cause, repairs};
 use crate::kafka::Protocol;
 use crate::rules::Rules;
 
@@ -21,7 +21,7 @@ pub(super) struct Diagnosis {
 }
 
 /// A search for one invariant, which also identifies the model.
-type Question = (Invariant, Configuration, Vec<Repair>);
+type Question = (Invariant, Configuration, Vec<Rule>);
 
 pub(super) struct Diagnostician {
     protocol: Protocol,
@@ -38,7 +38,7 @@ impl Diagnostician {
     }
 
     pub(super) fn diagnose(&self, subject: &Subject, found_in: &Configuration, invariant: Invariant) -> Diagnosis {
-        let shrunk = |invariant, repairs: &[Repair], cause| Diagnosis {
+        let shrunk = |invariant, repairs: &[Rule], cause| Diagnosis {
             invariant,
             configuration: self.shrink(subject, found_in, invariant, repairs),
             rules: self.with(repairs),
@@ -48,7 +48,7 @@ impl Diagnostician {
             return shrunk(invariant, &[], None);
         }
         // A known violation must not hide a new one in the same bound.
-        let all = Repair::all(subject.name);
+        let all = repairs(subject.name);
         if let Searched::Violated(remaining) = subject.search(found_in, self.with(&all), None, self.limits) {
             return shrunk(remaining, &all, Some(Cause::New));
         }
@@ -60,18 +60,12 @@ impl Diagnostician {
         Diagnosis { cause: Some(cause), ..diagnosis }
     }
 
-    fn with(&self, repairs: &[Repair]) -> Rules {
-        repairs.iter().fold(self.rules, Repair::add_to)
+    fn with(&self, repairs: &[Rule]) -> Rules {
+        repairs.iter().copied().fold(self.rules, Rules::with)
     }
 
     /// Lowers one key after another, for as long as the invariant is still violated.
-    fn shrink(
-        &self,
-        subject: &Subject,
-        from: &Configuration,
-        invariant: Invariant,
-        repairs: &[Repair],
-    ) -> Configuration {
+    fn shrink(&self, subject: &Subject, from: &Configuration, invariant: Invariant, repairs: &[Rule]) -> Configuration {
         let mut is_violated = |smaller: &Configuration| {
             let question = (invariant, smaller.clone(), repairs.to_vec());
             let known = locked(&self.shrinking).get(&question).copied();
@@ -92,9 +86,9 @@ impl Diagnostician {
         subject: &Subject,
         bound: &Configuration,
         invariant: Invariant,
-        mut candidates: Vec<Repair>,
+        mut candidates: Vec<Rule>,
     ) -> Cause {
-        let ids = |needed: Vec<Repair>| needed.into_iter().rev().map(Repair::id).collect();
+        let ids = |needed: Vec<Rule>| needed.into_iter().rev().map(Rule::id).collect();
         let mut needed = Vec::new();
         loop {
             let search = |count| {
@@ -118,8 +112,6 @@ impl Diagnostician {
 
 #[cfg(test)]
 mod tests {
-    use bellwether_trace::Rule;
-
     use super::*;
     use crate::replication;
 
@@ -141,7 +133,7 @@ mod tests {
 
     #[test]
     fn a_violation_that_takes_two_repairs_is_traced_to_both() {
-        let both = Cause::Known(vec!["leader.forgets-followers", "model.fetch-is-one-step"]);
+        let both = Cause::Known(vec!["leader.forgets-followers", "fetch.one-step"]);
         assert_eq!(cause(Protocol::Kafka44.rules(), LIMITS, TWO_ELECTIONS), Some(both));
     }
 
@@ -149,12 +141,12 @@ mod tests {
     fn a_reassignment_that_never_completes_is_traced_to_its_lists() {
         let there_and_back =
             [("brokers", 1), ("spares", 1), ("reassigns", 2), ("records", 0), ("reads", 0), ("elr", 0)];
-        let lists = Cause::Known(vec!["broker.reassignment-lists"]);
+        let lists = Cause::Known(vec!["reassignment.new-lists"]);
         assert_eq!(cause(Protocol::Kafka44.rules(), LIMITS, &there_and_back), Some(lists));
     }
 
     /// The repairs that a bound needs, if it is not shrunk first.
-    fn traced(invariant: Invariant, bound: &[(&str, u32)], candidates: Vec<Repair>) -> Cause {
+    fn traced(invariant: Invariant, bound: &[(&str, u32)], candidates: Vec<Rule>) -> Cause {
         let subject = Subject::of(replication::NAME, Protocol::Kafka44);
         let rules = Protocol::Kafka44.rules().with(Rule::IsrKeepsProposal);
         Diagnostician::new(Protocol::Kafka44, rules, LIMITS).trace(
@@ -169,16 +161,16 @@ mod tests {
     fn a_raised_min_isr_needs_a_second_repair_if_it_is_applied_late() {
         let bound =
             [("brokers", 2), ("min-isr", 1), ("elr", 1), ("shrinks", 1), ("configures", 1), ("late-configs", 1)];
-        let repairs = vec![Repair::Rule(Rule::ConfigNewPartitionEpoch), Repair::WholeApply];
-        let both = Cause::Known(vec!["config.new-partition-epoch", "model.apply-is-one-step"]);
+        let repairs = vec![Rule::ConfigNewPartitionEpoch, Rule::ConfigWithMetadata];
+        let both = Cause::Known(vec!["config.new-partition-epoch", "config.with-metadata"]);
         assert_eq!(traced(Invariant::LeaderCandidateCompleteness, &bound, repairs), both);
     }
 
     #[test]
     fn a_follower_that_starts_twice_is_traced_to_its_fetch_without_an_epoch() {
         let bound = [("brokers", 2), ("reads", 0), ("crashes", 2), ("lossy", 1), ("early-starts", 1)];
-        let known = Cause::Known(vec!["model.fetch-has-broker-epoch"]);
-        assert_eq!(traced(Invariant::StrongIsr, &bound, vec![Repair::EpochInFetch]), known);
+        let known = Cause::Known(vec!["fetch.known-broker-epoch"]);
+        assert_eq!(traced(Invariant::StrongIsr, &bound, vec![Rule::FetchKnownBrokerEpoch]), known);
     }
 
     #[test]
@@ -194,7 +186,7 @@ mod tests {
         let bound = subject.base.with(key("shrinks"), 1).with(key("records"), 2);
         let diagnostician =
             Diagnostician::new(Protocol::Kafka44, Protocol::Kafka44.rules(), Limits { states: 1000, ..LIMITS });
-        let repair = Repair::Rule(Rule::IsrKeepsProposal);
+        let repair = Rule::IsrKeepsProposal;
         let cause = diagnostician.trace(&subject, &bound, Invariant::QuorumSuperset, vec![repair]);
         assert_eq!(cause, Cause::Unconfirmed(vec![repair.id()]));
     }

@@ -114,7 +114,7 @@ impl KafkaReplication {
     }
 
     fn applies_configs_late(&self) -> bool {
-        self.shared.bound.late_configs && !self.shared.config.rules.has_whole_applies()
+        self.shared.bound.late_configs && !self.shared.config.rules.holds(Rule::ConfigWithMetadata)
     }
 
     /// The steps that happen without a fault or a request.
@@ -137,7 +137,8 @@ impl KafkaReplication {
                 Action::Fetch { follower, leader } if self.shared.bound.early_starts => {
                     let f = usize::from(follower);
                     let is_registered = state.shared.brokers[f].incarnation == now.incarnations[f];
-                    if (!is_registered || state.own.brokers[f].awaits_epoch) && !config.rules.has_epochs_in_fetches() {
+                    let lacks_epoch = !is_registered || state.own.brokers[f].awaits_epoch;
+                    if lacks_epoch && !config.rules.holds(Rule::FetchKnownBrokerEpoch) {
                         own.push(OwnStep::FetchWithoutEpoch { follower, leader });
                     }
                     if !is_registered {
@@ -218,6 +219,8 @@ impl KafkaReplication {
     pub(super) fn take_own(&self, state: &mut KafkaState, step: OwnStep) -> Option<()> {
         let (KafkaState { shared, own, .. }, mut config) = (state, self.shared.config);
         match step {
+            OwnStep::FetchWithoutEpoch { .. } if config.rules.holds(Rule::FetchKnownBrokerEpoch) => return None,
+            OwnStep::ApplyConfig { .. } if config.rules.holds(Rule::ConfigWithMetadata) => return None,
             OwnStep::FetchWithoutEpoch { follower, leader } => {
                 advance(shared, &step.shared()?, &config).ok()?;
                 let fetches = &mut shared.brokers[usize::from(follower)].fetches;

@@ -16,7 +16,8 @@ pub fn reassigned(entry: &MetaEntry, target: Option<BrokerSet>, config: &Config)
     match target {
         Some(target) => {
             let (added, removed) = (target.minus(entry.replicas), entry.replicas.minus(target));
-            (next.adding, next.removing) = if config.rules.keeps_old_reassignment_lists() {
+            let keeps_old_lists = config.rules.has_kafka_steps() && !config.rules.holds(Rule::ReassignmentNewLists);
+            (next.adding, next.removing) = if keeps_old_lists {
                 // Kafka replaces a list only if the new one is not empty.
                 let or_old = |new: BrokerSet, old| if new.is_empty() { old } else { new };
                 (or_old(added, entry.adding), or_old(removed, entry.removing))

@@ -107,7 +107,7 @@ fn every_rule_checked_by_the_model_is_replayed_or_untold() {
     use bellwether_oracle::undetectable;
     use bellwether_trace::{Judge, Rule};
     let paths = counterexamples();
-    let judged = |r: &&Rule| r.model() == "replication" && r.judge() != Judge::Test;
+    let judged = |r: &&Rule| r.model() == "replication" && matches!(r.judge(), Judge::Model | Judge::ModelAlone);
     for rule in Rule::ALL.iter().filter(judged) {
         assert_ne!(paths.contains_key(rule), undetectable(*rule).is_some(), "{rule}");
     }
