@@ -3,6 +3,7 @@
 mod input;
 mod loss;
 pub(crate) mod page;
+mod waived;
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -10,15 +11,15 @@ use std::process::ExitCode;
 
 use bellwether_check::{As, Format};
 use bellwether_model::counterexample::Step;
-use bellwether_model::kafka::Protocol;
-use bellwether_oracle::reader::{Run, read_runs};
-use bellwether_oracle::{Coverage, RejectedAt, Unchecked, Verdict, judge};
+use bellwether_oracle::reader::Run;
+use bellwether_oracle::{Coverage, RejectedAt, Rules, Unchecked, Verdict};
 use bellwether_trace::{Invariant, Rule};
 use maud::html;
 use serde_json::{Value, json};
 
 use self::input::Topics;
 use self::loss::Loss;
+use self::waived::Judging;
 use crate::report::{self, counted, print, save};
 
 /// Check recorded traces: is each one a behaviour of the model?
@@ -31,12 +32,15 @@ use crate::report::{self, counted, print, save};
 /// that protects them, the step that breaks the rule is reported. If an acknowledged record is lost, the report opens
 /// with that record and the steps that lost it.
 ///
+/// --without does the same for a rule that your own broker breaks on purpose.
+///
 /// Exit codes: 0 all traces are accepted; 1 a trace is rejected, or breaks an invariant or such a rule; 2 a file cannot be
-/// read; 3 nothing is wrong in what was checked, but a check was skipped.
+/// read, or is no trace; 3 nothing is wrong in what was checked, but a check was skipped.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
   bellwether validate node1.ndjson node2.ndjson node3.ndjson
   bellwether validate traces --html rejected.html
+  bellwether validate mine.ndjson --without leader.forgets-followers
   bellwether validate --as kafka-4.4 specs/findings/traces/removed-replica")]
 pub struct Args {
     /// Trace files, or directories with files that end in .ndjson
@@ -45,6 +49,9 @@ pub struct Args {
     /// Which protocol's model judges the traces
     #[arg(long = "as", value_enum, default_value_t = As::Design)]
     protocol: As,
+    /// Go on past the steps that break this rule, and check the invariants instead. May be repeated
+    #[arg(long, value_name = "RULE")]
+    without: Vec<Rule>,
     /// Also write the results as a page, with a sequence diagram and each node's state before a rejection
     #[arg(long, value_name = "FILE")]
     html: Option<PathBuf>,
@@ -58,27 +65,28 @@ pub struct Args {
 
 /// Validates the traces and prints the results.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
-    // The error's message already includes its cause, so do not print the chain of causes too.
-    let runs = read_runs(&input::files(&args.traces)?).map_err(|error| anyhow::anyhow!("{error}"))?;
-    let (protocol, mut results, mut sections) = (Protocol::from(args.protocol), Vec::new(), Vec::new());
+    let judging = Judging::new(args.protocol.into(), args.without).map_err(anyhow::Error::msg)?;
+    let runs = input::runs(&args.traces)?;
+    let (mut results, mut sections) = (Vec::new(), Vec::new());
     let is_alone = runs.len() == 1;
     for run in runs {
-        let result = RunResult::new(judge(&run, protocol.rules()), run.as_ref().ok(), protocol);
-        sections.extend(args.html.is_some().then(|| page::section(&result, run.as_ref().ok(), protocol, is_alone)));
+        let rules = judging.rules_for(run.as_ref().ok());
+        let result = RunResult::new(judging.verdict(&run, rules), run.as_ref().ok(), rules);
+        sections.extend(args.html.is_some().then(|| page::section(&result, run.as_ref().ok(), rules, is_alone)));
         results.push(result);
     }
     print(&match args.format {
-        Format::Human => human(&results, args.verbose),
-        Format::Json => format!("{}\n", report(&results, protocol)),
+        Format::Human => judging.opening() + &human(&results, args.verbose),
+        Format::Json => format!("{}\n", report(&results, &judging)),
     })?;
     if let Some(path) = &args.html {
         let body = html! {
             h1 { "bellwether validate" }
             @if let Some(loss) = opening_loss(&results) {
-                p.verdict.wrong { (loss) }
+                p.verdict.wrong { (judging.opening()) (loss) }
                 p { (summary(&results)) }
             } @else {
-                p.verdict { (summary(&results)) }
+                p.verdict { (judging.opening()) (summary(&results)) }
             }
             @for nth in worst_first(&results) { (sections[nth]) }
         };
@@ -108,11 +116,11 @@ struct RunResult {
 }
 
 impl RunResult {
-    fn new(verdict: Verdict, run: Option<&Run>, protocol: Protocol) -> RunResult {
+    fn new(verdict: Verdict, run: Option<&Run>, rules: Rules) -> RunResult {
         let topics = run.map(Topics::of).unwrap_or_default();
         let mut result = RunResult { verdict, topics, loss: None };
         // The events after a rejection are unchecked, so they are no evidence of a loss.
-        if let Some(run) = run.filter(|_| result.verdict.accepted && protocol != Protocol::Design) {
+        if let Some(run) = run.filter(|_| result.verdict.accepted && rules != Rules::ALL) {
             result.loss = Loss::first(run, result.violated_durability().and_then(|at| at.partition));
         }
         result
@@ -169,7 +177,7 @@ fn is_of_rule(violation: &RejectedAt) -> bool {
 
 /// The report as JSON, with one entry per file. A run is accepted or rejected as a whole; only the file with the
 /// rejected line has `rejected_at`, and a violation is listed with the file of its line.
-fn report(results: &[RunResult], protocol: Protocol) -> Value {
+fn report(results: &[RunResult], judging: &Judging) -> Value {
     let mut traces = Vec::new();
     for RunResult { verdict, topics, .. } in results {
         let place = |r: &RejectedAt| {
@@ -195,8 +203,9 @@ fn report(results: &[RunResult], protocol: Protocol) -> Value {
         "command": "validate",
         "ok": exit_code(results) == 0,
         "complete": is_complete(results),
-        "as": protocol,
-        "summary": summary(results),
+        "as": judging.protocol,
+        "without": judging.changes.without,
+        "summary": judging.opening() + &summary(results),
         "lost": Vec::from_iter(results.iter().filter_map(RunResult::lost)),
         "unchecked": coverage.unchecked,
         "traces": traces,

@@ -94,13 +94,44 @@ fn the_report_opens_with_the_result_and_the_rejected_trace() {
 }
 
 #[test]
-fn an_empty_file_is_rejected_and_a_missing_one_is_a_usage_error() {
+fn a_trace_may_have_a_byte_order_mark_other_line_ends_and_an_empty_last_line() {
+    let text = std::fs::read_to_string(corpus("good/walk-one-partition.ndjson")).unwrap();
+    let text = format!("\u{feff}{}\r\n", text.replace('\n', "\r\n"));
     let dir = tempfile::tempdir().unwrap();
-    let empty = dir.path().join("empty.ndjson");
-    std::fs::write(&empty, "").unwrap();
-    let output = validate(&["--format", "json"], &[empty]);
-    assert_eq!(output.status.code(), Some(1));
-    assert_eq!(json(&output)["traces"][0]["rejected_at"]["line"], 1);
+    for bytes in [text.clone().into_bytes(), text.encode_utf16().flat_map(u16::to_le_bytes).collect()] {
+        std::fs::write(dir.path().join("saved.ndjson"), bytes).unwrap();
+        let output = validate(&[], &[dir.path().into()]);
+        assert_eq!(output.status.code(), Some(0), "{output:?}");
+    }
+}
+
+#[test]
+fn without_a_rule_the_invariants_decide_unless_a_trace_cannot_show_them() {
+    for (rule, trace, code, says) in [
+        ("truncate.by-epoch", "good/walk-one-partition", 0, "accepted"),
+        ("acks.all-high-watermark", "bad/acks.all-high-watermark", 1, "BROKEN"),
+        ("acks.all-high-watermark", "bad/truncate.by-epoch", 1, "REJECTED"),
+        ("quorum.vote-up-to-date", "good/quorum", 0, "accepted"),
+        ("quorum.vote-up-to-date", "bad/quorum.vote-up-to-date", 1, "quorum.leader-completeness"),
+        ("idempotence.sequence", "bad/idempotence.sequence", 3, "NOT CHECKED"),
+    ] {
+        let output = validate(&["--without", rule], &[corpus(&format!("{trace}.ndjson"))]);
+        let printed = String::from_utf8_lossy(&output.stdout);
+        let first = printed.lines().next().unwrap();
+        assert!(first.starts_with(&format!("Checked WITHOUT the rule {rule}. ")) && first.contains(says), "{first}");
+        assert_eq!(output.status.code(), Some(code), "{first}");
+    }
+}
+
+#[test]
+fn a_file_that_is_missing_or_no_trace_is_a_usage_error() {
+    let dir = tempfile::tempdir().unwrap();
+    for text in ["", "hello\n", "{\"level\":\"info\"}\n"] {
+        std::fs::write(dir.path().join("other.ndjson"), text).unwrap();
+        let output = validate(&[], &[dir.path().into()]);
+        assert_eq!(output.status.code(), Some(2));
+        assert!(String::from_utf8_lossy(&output.stderr).contains("other.ndjson as a trace"), "{output:?}");
+    }
     let missing = validate(&[], &[dir.path().join("missing.ndjson")]);
     assert_eq!((missing.status.code(), missing.stdout.as_slice()), (Some(2), &b""[..]));
     assert_eq!(validate(&[], &[]).status.code(), Some(2));

@@ -3,12 +3,25 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context as _, ensure};
-use bellwether_oracle::reader::Run;
+use anyhow::{Context as _, anyhow, bail, ensure};
+use bellwether_java::text::decode;
+use bellwether_oracle::reader::{BadRun, Run, read_files, runs_of};
 use bellwether_trace::{Event, TopicId, TopicPartition};
 
+/// The runs in these files and directories. A file that is no trace says nothing about a broker, so it is an error.
+pub(super) fn runs(paths: &[PathBuf]) -> anyhow::Result<Vec<Result<Run, BadRun>>> {
+    // The error's message already includes its cause, so do not print the chain of causes too.
+    let read = read_files(&files(paths)?).map_err(|error| anyhow!("{error}"))?;
+    let texts = read.into_iter().map(|(path, bytes)| (path, decode(&bytes).into_owned().into_bytes()));
+    let runs = runs_of(&Vec::from_iter(texts));
+    if let Some(bad) = runs.iter().filter_map(|run| run.as_ref().err()).find(|bad| bad.fault.is_no_trace()) {
+        bail!("cannot read {} as a trace. {}", bad.fault.file.display(), bad.fault.why);
+    }
+    Ok(runs)
+}
+
 /// The paths, with each directory replaced by the traces in it and below it.
-pub(super) fn files(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
+fn files(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for path in paths {
         if !path.is_dir() {

@@ -1,7 +1,6 @@
 //! The section of `validate --html` for one run.
 
 use bellwether_model::counterexample::{Fact, Mark, MarkKind, Node, Step};
-use bellwether_model::kafka::Protocol;
 use bellwether_oracle::reader::Run;
 use bellwether_oracle::{Moment, RejectedAt, Rules, Verdict, moments_until};
 use maud::{Markup, html};
@@ -14,9 +13,9 @@ use crate::report::page;
 const MOST_UNFOLDED: usize = 12;
 
 /// If the run `is_alone` on its page, the page's opening has already named its lost record.
-pub(super) fn section(result: &RunResult, run: Option<&Run>, protocol: Protocol, is_alone: bool) -> Markup {
+pub(super) fn section(result: &RunResult, run: Option<&Run>, rules: Rules, is_alone: bool) -> Markup {
     let diagram = |last: &RejectedAt, is_allowed| {
-        let moments = run.map(|run| moments_until(run, protocol.rules(), last)).unwrap_or_default();
+        let moments = run.map(|run| moments_until(run, rules, last)).unwrap_or_default();
         diagram(last, is_allowed, moments, &result.topics)
     };
     html! {

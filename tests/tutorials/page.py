@@ -11,8 +11,8 @@ import subprocess
 from contextlib import ExitStack, contextmanager
 
 BLOCK = re.compile(r"((?:^.+\n)*?)\n^```(\w+)\n((?s:.*?))^```\n", re.MULTILINE)
-# How the suite, the sweep, lint and pytest report a failure.
-FAILURE = re.compile(r"FAILED|^error\[|^E {3}", re.MULTILINE)
+# How the suite, the sweep, validate, lint and pytest report a failure.
+FAILURE = re.compile(r"FAILED|is REJECTED|have BROKEN|^error\[|^E {3}", re.MULTILINE)
 
 
 class MismatchError(Exception):

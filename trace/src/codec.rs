@@ -14,8 +14,9 @@ pub const FORMAT: u32 = 2;
 
 /// The first line of a trace file. Each process writes its own file.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Header {
-    /// The version of the format, from 1 to [`FORMAT`].
+    /// The version of the format, from 1 on.
     pub format: u32,
     /// Files with the same run id are checked as one trace.
     pub run: String,
@@ -38,6 +39,7 @@ impl Header {
 /// One event with its position: `n` is the node, `s` the event's number in its file (from 0, without gaps), `l` its
 /// Lamport time. Sorting all files of a run by (l, n, s) gives a valid order of events.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Line {
     /// The node that wrote it.
     pub n: NodeId,
@@ -46,6 +48,7 @@ pub struct Line {
     /// The Lamport time: max(previous time, latest received time, wall clock in µs) + 1.
     pub l: u64,
     /// The event.
+    #[cfg_attr(test, schemars(flatten))]
     pub event: Event,
 }
 

@@ -8,6 +8,7 @@ use crate::TopicPartition;
 /// The start of a cleaner run, with the limits of what it removes. A limit of 0 means that it removes nothing of that
 /// kind.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Clean {
     /// The partition.
     pub tp: TopicPartition,
@@ -25,6 +26,7 @@ pub struct Clean {
 
 /// An offset up to which a replica, or every replica, has cleaned its log.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct CleanOffset {
     /// The partition.
     pub tp: TopicPartition,
@@ -34,6 +36,7 @@ pub struct CleanOffset {
 
 /// The deletion of a log that its broker has kept through a removal from the partition's replicas.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct DiscardLog {
     /// The partition.
     pub tp: TopicPartition,

@@ -6,6 +6,7 @@ use crate::TopicPartition;
 
 /// A response from a coordinator's memory. It is sent only if the coordinator turns out not to be deposed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct HeldResponse {
     /// The coordinator's partition.
     pub tp: TopicPartition,

@@ -48,6 +48,7 @@ fn is_unknown(epoch: &i32) -> bool {
 
 /// One atomic step of the protocol. Its tag in the trace is the variant's name in kebab case.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(tag = "e", rename_all = "kebab-case")]
 pub enum Event {
     /// A node starts. It has lost its memory, and recovered these logs. A crash is only visible as the next start.
@@ -88,7 +89,7 @@ pub enum Event {
     Register {
         /// The broker.
         broker: NodeId,
-        /// Its new broker epoch: the offset of its registration record.
+        /// Its new broker epoch: the offset of its registration record, which is one of this step's records.
         broker_epoch: i64,
         /// The broker has proved a clean stop by sending its previous broker epoch.
         #[serde(default, skip_serializing_if = "is_false")]

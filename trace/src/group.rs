@@ -21,6 +21,7 @@ fn no_error() -> ErrorCode {
 
 /// The progress of a KIP-848 member towards its target assignment.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Status {
     /// The member owns all partitions that are assigned to it in its epoch.
@@ -34,6 +35,7 @@ pub enum Status {
 
 /// The state of a KIP-848 member in its coordinator.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupMember {
     /// Its member epoch; -2 for a static member that has left temporarily.
     pub epoch: i32,
@@ -54,6 +56,7 @@ pub struct GroupMember {
 
 /// One member's part of a target assignment, or of the assignment of a classic group.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Target {
     /// The member.
     pub member: String,
@@ -63,6 +66,7 @@ pub struct Target {
 
 /// A committed offset.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupOffset {
     /// The partition.
     pub partition: TopicPartition,
@@ -72,6 +76,7 @@ pub struct GroupOffset {
 
 /// A member of a group loaded from the log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct LoadedMember {
     /// Its id.
     pub member: String,
@@ -85,6 +90,7 @@ pub struct LoadedMember {
 
 /// A group loaded from the log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct LoadedGroup {
     /// Its name.
     pub group: String,
@@ -103,6 +109,7 @@ pub struct LoadedGroup {
 
 /// A leader of a partition of the offsets topic has loaded it, and serves requests from now on.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupLoad {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -118,6 +125,7 @@ pub struct GroupLoad {
 /// A heartbeat. In a KIP-848 group, members also use heartbeats to join and to leave temporarily, and a classic
 /// JoinGroup is traced as a heartbeat. The fields `owned` and `state` apply only to such groups.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupHeartbeat {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -156,6 +164,7 @@ pub struct GroupHeartbeat {
 
 /// A classic group is converted to KIP-848, because its first KIP-848 member is joining. The join is the next event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupUpgrade {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -169,6 +178,7 @@ pub struct GroupUpgrade {
 
 /// How a client joins a classic group.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Joining {
     /// The client waits for the next generation.
@@ -181,6 +191,7 @@ pub enum Joining {
 
 /// An accepted JoinGroup.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupJoin {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -200,6 +211,7 @@ pub struct GroupJoin {
 
 /// What a consumer has told its coordinator. Topics that the coordinator does not know are left out.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Subscribed {
     /// The topics that it subscribes to, ascending.
     pub topics: Vec<TopicId>,
@@ -211,6 +223,7 @@ pub struct Subscribed {
 /// A request has another subscription than the one that the coordinator has for its member. Unless it is refused, the
 /// request's [`GroupJoin`] or [`GroupHeartbeat`] follows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupSubscribe {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -255,6 +268,7 @@ impl GroupSubscribe {
 
 /// A generation begins, or a KIP-848 group is converted to a classic one.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupGeneration {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -273,6 +287,7 @@ pub struct GroupGeneration {
 ///
 /// The releases without this event respond as soon as the generation begins, and do not store its number.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupJoined {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -286,6 +301,7 @@ pub struct GroupJoined {
 
 /// The leader's SyncGroup with the assignment, or a rejected SyncGroup.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupSync {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -305,6 +321,7 @@ pub struct GroupSync {
 
 /// Who has which partitions in one generation of a classic group of consumers.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupAssignment {
     /// The group.
     pub group: String,
@@ -318,6 +335,7 @@ pub struct GroupAssignment {
 ///
 /// There is no such event if the members are not consumers, or if the assignment cannot be decoded.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupAssign {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -330,6 +348,7 @@ pub struct GroupAssign {
 /// The releases without this event also lack the rules `assignment.next-epoch`, `group.one-assignment` and
 /// `member.static-return`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupOwners {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -343,6 +362,7 @@ pub struct GroupOwners {
 /// The event also occurs for a single member, if its SyncGroup reached a new coordinator before the loaded log was
 /// committed. `end` is then the end of that log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupStable {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -356,6 +376,7 @@ pub struct GroupStable {
 
 /// Members leave, or their sessions expire.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupRemove {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -370,6 +391,7 @@ pub struct GroupRemove {
 
 /// An OffsetCommit.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct OffsetCommit {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -393,6 +415,7 @@ pub struct OffsetCommit {
 
 /// A coordinator responds to an OffsetFetch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct OffsetFetch {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -406,6 +429,7 @@ pub struct OffsetFetch {
 
 /// A coordinator looks up offsets for an OffsetFetch with `require_stable` (KIP-447). The response is an [`OffsetFetch`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct StableFetch {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -420,6 +444,7 @@ pub struct StableFetch {
 
 /// The records stored for a request are committed, and the coordinator sends the response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupReply {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -429,6 +454,7 @@ pub struct GroupReply {
 
 /// Offsets are deleted, because they have expired or an administrator requests it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct OffsetDelete {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -440,6 +466,7 @@ pub struct OffsetDelete {
 
 /// A group is deleted, with its offsets.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupDelete {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,
@@ -451,6 +478,7 @@ pub struct GroupDelete {
 
 /// A step that needs no data except the group's name.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct GroupName {
     /// The partition of the offsets topic.
     pub tp: TopicPartition,

@@ -7,6 +7,7 @@ use crate::{Change, FetchRequest, FetchResult, LogEnd, NodeId, RecoveredLog, Top
 
 /// A broker is about to register. Together with its next [`Recover`], this stands for a `start`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Launch {
     /// The broker epoch in its clean shutdown file, or -1 if there is none.
     pub previous_broker_epoch: i64,
@@ -14,6 +15,7 @@ pub struct Launch {
 
 /// The logs that a broker has found.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Recover {
     /// The logs, including those that it sets aside because it is no longer a replica.
     pub logs: Vec<RecoveredLog>,
@@ -21,6 +23,7 @@ pub struct Recover {
 
 /// A controller starts to make decisions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Activate {
     /// Its epoch in the quorum.
     pub epoch: i32,
@@ -30,6 +33,7 @@ pub struct Activate {
 
 /// A metadata record changes only the order of a partition's replicas, or their log directories.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct BumpEpoch {
     /// The record's offset in the metadata log.
     pub metadata_offset: i64,
@@ -39,6 +43,7 @@ pub struct BumpEpoch {
 
 /// Kafka applies a topic's configuration after the other metadata that it has read together with it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct ApplyConfig {
     /// The partition.
     pub tp: TopicPartition,
@@ -50,6 +55,7 @@ pub struct ApplyConfig {
 ///
 /// The leader may discard this response and let the fetch wait. It then checks the fetch and reads the log again.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct CheckFetch {
     /// The partition.
     pub tp: TopicPartition,
@@ -71,6 +77,7 @@ pub struct CheckFetch {
 
 /// The second half of a fetch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct RecordFetch {
     /// The partition.
     pub tp: TopicPartition,

@@ -37,6 +37,8 @@ mod kafka;
 mod quorum;
 mod registry;
 mod request;
+#[cfg(test)]
+mod schema;
 mod share;
 mod transaction;
 

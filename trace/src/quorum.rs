@@ -46,6 +46,7 @@ impl<'de> Deserialize<'de> for ReplicaKey {
 
 /// The end of a log or of a snapshot. Elections compare logs by epoch, and then by offset.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct LogEnd {
     /// The epoch of the last record, 0 if there is none.
     pub epoch: i32,
@@ -55,6 +56,7 @@ pub struct LogEnd {
 
 /// What a node keeps on disk about elections: Kafka's `quorum-state`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Election {
     /// The latest epoch that the node knows.
     pub epoch: i32,
@@ -66,6 +68,7 @@ pub struct Election {
 
 /// A node's role in its epoch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum QuorumRole {
     /// The node knows no leader.
@@ -84,6 +87,7 @@ pub enum QuorumRole {
 
 /// A controller has recovered its part of the quorum. Everything that it found is flushed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumStart {
     /// The node and its directory. A node that has not joined a cluster yet draws a new directory id at each start.
     pub replica: ReplicaKey,
@@ -105,6 +109,7 @@ pub struct QuorumStart {
 
 /// A batch that names the voters.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumVoters {
     /// The offset after the batch.
     pub end: i64,
@@ -114,6 +119,7 @@ pub struct QuorumVoters {
 
 /// A step that is fully described by its epoch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumEpoch {
     /// The node's epoch after the step.
     pub epoch: i32,
@@ -121,6 +127,7 @@ pub struct QuorumEpoch {
 
 /// A message tells a node of a later epoch, or of the leader of its current epoch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumLearn {
     /// The epoch.
     pub epoch: i32,
@@ -130,6 +137,7 @@ pub struct QuorumLearn {
 
 /// A node grants a vote or a pre-vote. Refusals have no event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumVote {
     /// The sender of the request.
     pub candidate: ReplicaKey,
@@ -145,6 +153,7 @@ pub struct QuorumVote {
 
 /// A node has the votes or pre-votes of a majority.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumWin {
     /// Its epoch after the step.
     pub epoch: i32,
@@ -154,6 +163,7 @@ pub struct QuorumWin {
 
 /// A leader appends a batch. It holds the decisions that the node has recorded since its previous batch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumAppend {
     /// The end of its log afterwards.
     pub log: LogEnd,
@@ -165,6 +175,7 @@ pub struct QuorumAppend {
 
 /// A step that concerns a log up to some point.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumPrefix {
     /// The end of that part of the log.
     pub log: LogEnd,
@@ -173,6 +184,7 @@ pub struct QuorumPrefix {
 /// A leader accepts another controller's fetch, and records how much of the log the sender has. Only the sender's first
 /// fetch, and each fetch from a higher offset, has an event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumFetch {
     /// The sender, a voter or an observer.
     pub replica: ReplicaKey,
@@ -184,6 +196,7 @@ pub struct QuorumFetch {
 
 /// A follower acts on its leader's response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct QuorumFetched {
     /// The epoch of the leader that sent the response.
     pub epoch: i32,

@@ -6,6 +6,7 @@ use crate::ErrorCode;
 
 /// Identifies a batch of an idempotent producer (KIP-98).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct ProducerBatch {
     /// The producer's id.
     pub id: i64,
@@ -19,6 +20,7 @@ pub struct ProducerBatch {
 
 /// The fields of a follower's fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct FetchRequest {
     /// The follower's leader epoch at that time.
     pub leader_epoch: i32,
@@ -30,6 +32,7 @@ pub struct FetchRequest {
 
 /// The result of a leader's validation of a follower's fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum FetchResult {
     /// Valid. The leader now knows that the follower's log ends at the fetch offset.
@@ -48,6 +51,7 @@ pub enum FetchResult {
 
 /// What a follower did with a response.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum FetchEffect {
     /// Appended the records, if any.

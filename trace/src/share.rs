@@ -11,6 +11,7 @@ use crate::TopicPartition;
 
 /// The state of a record in a share group. Within one delivery, later states compare greater.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum RecordState {
     /// It can be acquired.
@@ -25,6 +26,7 @@ pub enum RecordState {
 
 /// Consecutive records with the same state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct StateRange {
     /// Their offsets.
     pub offsets: Range<i64>,
@@ -36,6 +38,7 @@ pub struct StateRange {
 
 /// How a member acknowledges a record.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum Acknowledgement {
     /// The offset holds no record for the member: it has a transaction marker, or nothing.
@@ -52,6 +55,7 @@ pub enum Acknowledgement {
 
 /// The state of a group in one partition, or a part of it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct ShareView {
     /// The leader epoch, or -1.
     pub leader_epoch: i32,
@@ -66,6 +70,7 @@ pub struct ShareView {
 
 /// A member's share session on the node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct ShareSession {
     /// The group.
     pub group: String,
@@ -75,6 +80,7 @@ pub struct ShareSession {
 
 /// A leader has loaded a group's state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct ShareLoad {
     /// The partition.
     pub tp: TopicPartition,
@@ -86,6 +92,7 @@ pub struct ShareLoad {
 
 /// A step of a leader that has loaded a group's state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct ShareStep {
     /// The partition.
     pub tp: TopicPartition,
@@ -107,6 +114,7 @@ pub struct ShareStep {
 
 /// The kinds of a leader's steps. The list grows with the protocol.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum ShareAction {
     /// The leader locks records for a member, and archives records that are aborted or compacted away.
@@ -167,6 +175,7 @@ pub enum ShareAction {
 
 /// A share coordinator appends a record.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct ShareStore {
     /// Its partition of `__share_group_state`.
     pub tp: TopicPartition,
@@ -183,6 +192,7 @@ pub struct ShareStore {
 
 /// A request that a share coordinator stores. The list grows with the protocol.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum ShareCall {
     /// InitializeShareGroupState.
@@ -205,6 +215,7 @@ pub enum ShareCall {
 
 /// A group coordinator appends records about a share group.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct ShareGroup {
     /// Its partition of the offsets topic.
     pub tp: TopicPartition,
@@ -218,6 +229,7 @@ pub struct ShareGroup {
 
 /// The changes of a share group. The list grows with the protocol.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum ShareGroupChange {
     /// This member joins, or gets another subscription or assignment.

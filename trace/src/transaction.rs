@@ -13,6 +13,7 @@ fn is_false(flag: &bool) -> bool {
 
 /// A producer id with an epoch.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Producer {
     /// The id.
     pub id: i64,
@@ -22,6 +23,7 @@ pub struct Producer {
 
 /// A partition of a transaction. Coordinators know topics by name only.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnPartition {
     /// The name of the topic.
     pub topic: String,
@@ -31,6 +33,7 @@ pub struct TxnPartition {
 
 /// The phase of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 #[allow(missing_docs, reason = "Kafka's own names")]
 pub enum TxnPhase {
@@ -45,6 +48,7 @@ pub enum TxnPhase {
 
 /// The refusals that are part of the transaction protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 #[allow(missing_docs, reason = "Kafka's own names")]
 pub enum TxnError {
@@ -57,6 +61,7 @@ pub enum TxnError {
 
 /// What a coordinator stores about a transactional id.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnState {
     /// The producer that may use the id.
     pub producer: Producer,
@@ -78,6 +83,7 @@ pub struct TxnState {
 
 /// What a coordinator does with a request.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum TxnOutcome {
     /// The coordinator appends this state, and responds once it is committed.
@@ -90,6 +96,7 @@ pub enum TxnOutcome {
 
 /// A transactional id that a coordinator has found in its log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct LoadedTxn {
     /// The transactional id.
     pub id: String,
@@ -102,6 +109,7 @@ pub struct LoadedTxn {
 
 /// A coordinator has read its log, all of which is committed, and starts serving requests.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnLoad {
     /// Its partition of `__transaction_state`.
     pub tp: TopicPartition,
@@ -116,6 +124,7 @@ pub struct TxnLoad {
 
 /// InitProducerId with a transactional id.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnInit {
     /// The coordinator's partition.
     pub tp: TopicPartition,
@@ -130,6 +139,7 @@ pub struct TxnInit {
 
 /// A producer or a leader asks to add partitions to a transaction.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnAdd {
     /// The coordinator's partition.
     pub tp: TopicPartition,
@@ -146,6 +156,7 @@ pub struct TxnAdd {
 
 /// A coordinator confirms to a leader that partitions are in the open transaction.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnVerify {
     /// The coordinator's partition.
     pub tp: TopicPartition,
@@ -159,6 +170,7 @@ pub struct TxnVerify {
 
 /// EndTxn.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnEnd {
     /// The coordinator's partition.
     pub tp: TopicPartition,
@@ -177,6 +189,7 @@ pub struct TxnEnd {
 
 /// A coordinator appends a state on its own, without a request.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnChange {
     /// The coordinator's partition.
     pub tp: TopicPartition,
@@ -188,6 +201,7 @@ pub struct TxnChange {
 
 /// A transactional id at its coordinator.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnName {
     /// The coordinator's partition.
     pub tp: TopicPartition,
@@ -197,6 +211,7 @@ pub struct TxnName {
 
 /// A leader is about to ask the coordinator whether a producer may open a transaction in its partition.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnAsk {
     /// The partition.
     pub tp: TopicPartition,
@@ -212,6 +227,7 @@ pub struct TxnAsk {
 
 /// A leader accepts a batch of a transaction. A `produce` event follows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnAppend {
     /// The partition.
     pub tp: TopicPartition,
@@ -229,6 +245,7 @@ pub struct TxnAppend {
 
 /// What a leader does with a marker.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
 pub enum MarkerOutcome {
     /// The leader appends the marker. A `produce` event follows.
@@ -244,6 +261,7 @@ pub enum MarkerOutcome {
 
 /// A leader receives a marker.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnMarker {
     /// The partition.
     pub tp: TopicPartition,
@@ -265,6 +283,7 @@ pub struct TxnMarker {
 
 /// A replica forgets producers that have had a marker. A `forget-producers` event follows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnForget {
     /// The partition.
     pub tp: TopicPartition,
@@ -274,6 +293,7 @@ pub struct TxnForget {
 
 /// An aborted transaction, as listed in a fetch response.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct AbortedTxn {
     /// The producer id.
     pub producer: i64,
@@ -283,6 +303,7 @@ pub struct AbortedTxn {
 
 /// The preceding `read` was for a consumer with `read_committed`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnRead {
     /// The partition.
     pub tp: TopicPartition,
@@ -298,6 +319,7 @@ pub struct TxnRead {
 
 /// TxnOffsetCommit: offsets are to be stored as part of a transaction, or are refused.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct TxnOffsetCommit {
     /// The producer id.
     pub producer: i64,

@@ -21,8 +21,8 @@ pub struct Nodes {
     pub(super) are_kafka: bool,
     /// The allowances for the event that is being checked.
     pub(super) format_1: Format1,
-    /// First and last offset of each metadata log batch known from events.
-    batches: Vec<(i64, i64)>,
+    /// The last metadata offset known from events.
+    last_offset: Option<i64>,
     /// The last `create`, while more partitions of its batch may follow.
     creating: Option<TopicPartition>,
     /// Number of partitions of each topic.
@@ -119,23 +119,16 @@ impl Nodes {
 
     /// The last metadata offset known from events, or -1 if there is none.
     pub fn metadata_end(&self) -> i64 {
-        self.batches.last().map_or(-1, |b| b.1)
+        self.last_offset.unwrap_or(-1)
     }
 
-    /// Checks that a broker can have applied the metadata log up to this offset: not past its end, and only whole
-    /// batches.
+    /// Checks that a broker can have applied the metadata log up to this offset.
     pub(crate) fn check_applied(&self, offset: i64) -> Result<(), String> {
         if offset > self.metadata_end() && !self.are_kafka && self.committed.is_none_or(|committed| offset >= committed)
         {
             return Err(format!("the metadata log ends at {}", self.metadata_end()));
         }
-        let at = self.batches.partition_point(|(_, last)| *last < offset);
-        match self.batches.get(at) {
-            Some((first, last)) if *first <= offset && offset < *last => {
-                Err(format!("the metadata log has one batch from {first} to {last}, which must be applied as a whole"))
-            }
-            _ => Ok(()),
-        }
+        Ok(())
     }
 
     /// Applies an event of the controller: checks that only one node acts as controller, adds its records to the
@@ -155,31 +148,19 @@ impl Nodes {
                 let partitions = self.topics.entry(tp.topic).or_default();
                 check(tp.partition == *partitions, || format!("the next partition of the topic is {partitions}"))?;
                 *partitions += 1;
-                // The first partition is preceded by a record for the topic.
-                let records = if *partitions == 1 { 2 } else { 1 };
-                if creating.is_some()
-                    && let Some(batch) = self.batches.last_mut()
-                    && batch.1 == *metadata_offset
-                {
-                    // Another partition in the same batch.
-                    batch.0 -= i64::from(records);
-                    let first = batch.0;
-                    let before = self.batches.iter().rev().nth(1).map_or(-1, |b| b.1);
-                    return check(first > before, || "the metadata log does not have that many records".into());
-                }
-                self.append(*metadata_offset, records as usize)
+                let is_same_batch = creating.is_some() && self.last_offset == Some(*metadata_offset);
+                if is_same_batch { Ok(()) } else { self.append(*metadata_offset) }
             }
             Event::DeleteTopic { topic, metadata_offset } => {
                 check(self.topics.remove(topic).is_some(), || "the topic does not exist".into())?;
                 self.deleted.insert(*topic);
-                self.append(*metadata_offset, 1)
+                self.append(*metadata_offset)
             }
-            Event::Register { broker, broker_epoch, metadata_offset, changes, .. } => {
-                // Kafka's broker epoch is the offset of the step's first record.
-                let earliest = if self.are_kafka { self.metadata_end().saturating_add(1) } else { *metadata_offset };
-                self.append(*metadata_offset, changes.len() + 1)?;
+            Event::Register { broker, broker_epoch, metadata_offset, .. } => {
+                let earliest = self.metadata_end().saturating_add(1);
+                self.append(*metadata_offset)?;
                 check((earliest..=*metadata_offset).contains(broker_epoch), || {
-                    "the registration must be the last record of its step".into()
+                    format!("the broker epoch must be one of this step's offsets, {earliest} to {metadata_offset}")
                 })?;
                 let node = self.nodes.entry(*broker).or_default();
                 node.unfenced = false;
@@ -195,8 +176,8 @@ impl Nodes {
                 }
                 Ok(())
             }
-            Event::Fence { broker, metadata_offset, changes } | Event::Unfence { broker, metadata_offset, changes } => {
-                self.append(*metadata_offset, changes.len() + 1)?;
+            Event::Fence { broker, metadata_offset, .. } | Event::Unfence { broker, metadata_offset, .. } => {
+                self.append(*metadata_offset)?;
                 let unfence = matches!(event, Event::Unfence { .. });
                 let node = self.nodes.get_mut(broker).filter(|n| n.epochs.iter().any(|e| *e >= 0));
                 let node = node.ok_or("the broker has never registered")?;
@@ -208,44 +189,38 @@ impl Nodes {
                 Ok(())
             }
             Event::Unregister { broker, metadata_offset } => {
-                self.append(*metadata_offset, 1)?;
+                self.append(*metadata_offset)?;
                 let node = self.nodes.get(broker).filter(|n| n.epochs.iter().any(|e| *e >= 0));
                 check(!node.ok_or("the broker has never registered")?.unfenced, || "the broker is not fenced".into())
             }
-            Event::ShutDown { broker, metadata_offset, changes } => {
-                self.append(*metadata_offset, changes.len() + 1)?;
+            Event::ShutDown { broker, metadata_offset, .. } => {
+                self.append(*metadata_offset)?;
                 let node = self.nodes.get_mut(broker).filter(|n| n.unfenced);
                 let node = node.ok_or("the broker is not unfenced")?;
                 check(!node.stopping, || "the broker is already shutting down".into())?;
                 node.stopping = true;
                 Ok(())
             }
-            Event::Configure { topic, metadata_offset, changes, .. } => {
+            Event::Configure { topic, metadata_offset, .. } => {
                 check(self.topics.contains_key(topic), || "the topic does not exist".into())?;
                 // One of Kafka's records can configure all topics, and clear the ELRs of all their partitions.
-                match self.are_kafka {
-                    true if *metadata_offset == self.metadata_end() => Ok(()),
-                    true => self.append(*metadata_offset, 1),
-                    false => self.append(*metadata_offset, changes.len() + 1),
-                }
+                let is_same_record = self.are_kafka && *metadata_offset == self.metadata_end();
+                if is_same_record { Ok(()) } else { self.append(*metadata_offset) }
             }
-            Event::BumpEpoch(bump) => self.append(bump.metadata_offset, 1),
+            Event::BumpEpoch(bump) => self.append(bump.metadata_offset),
             Event::Elect { metadata_offset, .. }
             | Event::Reassign { metadata_offset, .. }
-            | Event::SwitchElr { metadata_offset, .. } => self.append(*metadata_offset, 1),
-            Event::AlterPartition { metadata_offset: Some(offset), .. } => self.append(*offset, 1),
+            | Event::SwitchElr { metadata_offset, .. } => self.append(*metadata_offset),
+            Event::AlterPartition { metadata_offset: Some(offset), .. } => self.append(*offset),
             _ => Ok(()),
         }
     }
 
-    fn append(&mut self, last: i64, records: usize) -> Result<(), String> {
+    /// Adds a step's records to the metadata log. How many it takes is up to the controller.
+    fn append(&mut self, last: i64) -> Result<(), String> {
         let end = self.metadata_end();
-        let first = i64::try_from(records).ok().and_then(|n| last.checked_sub(n)?.checked_add(1));
-        let first = first.filter(|first| *first > end);
-        let first = first.ok_or_else(|| {
-            format!("{records} records up to offset {last} do not fit after the metadata log's end at {end}")
-        })?;
-        self.batches.push((first, last));
+        check(last > end, || format!("the metadata log has already reached offset {end}"))?;
+        self.last_offset = Some(last);
         Ok(())
     }
 

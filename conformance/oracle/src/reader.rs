@@ -45,6 +45,16 @@ pub struct Fault {
     pub why: String,
 }
 
+/// The `event` of a fault in a file that does not begin with a header.
+const NO_HEADER: &str = "no header";
+
+impl Fault {
+    /// Whether the file is no trace at all, or has a format that this build cannot read.
+    pub fn is_no_trace(&self) -> bool {
+        self.event == NO_HEADER
+    }
+}
+
 /// How a file ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ending {
@@ -102,6 +112,11 @@ type Parsed = Result<TraceFile, (PathBuf, u64, Fault)>;
 
 /// Reads files and groups them by run id, in the order in which the runs first appear.
 pub fn read_runs(paths: &[PathBuf]) -> Result<Vec<Result<Run, BadRun>>, ReadError> {
+    Ok(runs_of(&read_files(paths)?))
+}
+
+/// Each file with its bytes.
+pub fn read_files(paths: &[PathBuf]) -> Result<Vec<(PathBuf, Vec<u8>)>, ReadError> {
     if paths.is_empty() {
         return Err(ReadError::None);
     }
@@ -114,7 +129,7 @@ pub fn read_runs(paths: &[PathBuf]) -> Result<Vec<Result<Run, BadRun>>, ReadErro
         }
         texts.push((path.clone(), fs::read(path).map_err(io)?));
     }
-    Ok(runs_of(&texts))
+    Ok(texts)
 }
 
 /// Like [`read_runs`], for files in memory.
@@ -152,9 +167,12 @@ pub fn runs_of(texts: &[(PathBuf, Vec<u8>)]) -> Vec<Result<Run, BadRun>> {
     out
 }
 
+fn is_end(row: &[u8]) -> bool {
+    parse_line(&String::from_utf8_lossy(row)).is_ok_and(|line| matches!(line.event, Event::End { .. }))
+}
+
 /// Splits a file where a header follows an `end`, as after a reset. Each part counts as a file: `FILE`, `FILE#2`, …
 fn parts<'a>(path: &Path, text: &'a [u8]) -> Vec<(PathBuf, &'a [u8])> {
-    let is_end = |row| parse_line(&String::from_utf8_lossy(row)).is_ok_and(|l| matches!(l.event, Event::End { .. }));
     let (mut parts, mut name) = (Vec::new(), path.to_path_buf());
     let (mut start, mut at, mut previous) = (0, 0, &text[..0]);
     for row in text.split_inclusive(|b| *b == b'\n') {
@@ -173,20 +191,21 @@ fn parse_file(path: &Path, text: &[u8]) -> (String, Parsed) {
     let fault = |line: u64, event: &str, why: String| Fault { file: path.into(), line, event: event.into(), why };
     let nameless = |fault| (path.display().to_string(), Err((path.to_path_buf(), 0, fault)));
     if text.is_empty() {
-        return nameless(fault(1, "empty file", "The file is empty; a trace starts with a header.".into()));
+        return nameless(fault(1, NO_HEADER, "The file is empty; a trace starts with a header.".into()));
     }
-    // A file without a final line feed was cut off in its last line.
+    // A file without a final line feed was cut off in its last line, unless that line is a whole `end`.
     let mut rows: Vec<&[u8]> = text.split(|b| *b == b'\n').collect();
-    let partial = rows.pop().is_some_and(|tail| !tail.is_empty());
+    let partial = rows.pop_if(|tail| !is_end(tail)).is_some_and(|tail| !tail.trim_ascii().is_empty());
+    while rows.pop_if(|row| row.trim_ascii().is_empty()).is_some() {}
     let Some((first, rest)) = rows.split_first() else {
-        return nameless(fault(1, "cut header", "The file is cut off in its header.".into()));
+        return nameless(fault(1, NO_HEADER, "The file has no complete line; a trace starts with a header.".into()));
     };
     let header = match std::str::from_utf8(first)
         .map_err(|e| e.to_string())
         .and_then(|t| parse_header(t).map_err(|e| e.to_string()))
     {
         Ok(header) => header,
-        Err(e) => return nameless(fault(1, "no header", format!("The first line is not a trace header: {e}."))),
+        Err(e) => return nameless(fault(1, NO_HEADER, format!("The first line is not a trace header: {e}."))),
     };
     let id = header.run.clone();
     let mut lines: Vec<Line> = Vec::with_capacity(rest.len());

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 /// An outcome, with its Kafka name (`org.apache.kafka.common.protocol.Errors`).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 #[allow(missing_docs, reason = "Kafka's own names")]
 pub enum ErrorCode {

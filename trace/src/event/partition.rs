@@ -7,6 +7,7 @@ use crate::{NodeId, TopicPartition};
 
 /// The start of a leader epoch in a log: an entry of Kafka's leader-epoch-checkpoint.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct EpochStart {
     /// The leader epoch.
     pub epoch: i32,
@@ -16,6 +17,7 @@ pub struct EpochStart {
 
 /// The state of a partition in the controller's metadata log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct PartitionState {
     /// The leader, or null when the partition is offline (-1 in Kafka).
     pub leader: Option<NodeId>,
@@ -46,6 +48,7 @@ pub struct PartitionState {
 
 /// The new state of a partition after a controller step.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct Change {
     /// The partition.
     pub tp: TopicPartition,
@@ -56,15 +59,17 @@ pub struct Change {
 
 /// A member of a proposed ISR, with the broker epoch known to the leader (KIP-903).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct IsrMember {
     /// The replica.
     pub broker: NodeId,
-    /// Its broker epoch, from its last fetch; for the leader, its own.
+    /// Its broker epoch, from its last fetch, or -1 if the leader has had no fetch from it; for the leader, its own.
     pub broker_epoch: i64,
 }
 
 /// A log as found by recovery.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
 pub struct RecoveredLog {
     /// The partition.
     pub tp: TopicPartition,
@@ -75,6 +80,6 @@ pub struct RecoveredLog {
     pub log_end: i64,
     /// The high watermark from the checkpoint, limited to `log_end`.
     pub high_watermark: i64,
-    /// The epoch cache, ascending.
+    /// The epoch cache, ascending, without an epoch that begins at `log_end`.
     pub epochs: Vec<EpochStart>,
 }

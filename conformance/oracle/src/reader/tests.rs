@@ -60,8 +60,8 @@ fn files_of_a_run_are_merged_by_lamport_time_and_runs_are_kept_apart() {
 
 #[test]
 fn a_file_without_a_header_or_events_is_rejected() {
-    assert_eq!(faults(&[vec![]]), ["f0:1 empty file"]);
-    assert_eq!(faults(&[b"{\"format\":1".to_vec()]), ["f0:1 cut header"]);
+    assert_eq!(faults(&[vec![]]), ["f0:1 no header"]);
+    assert_eq!(faults(&[b"{\"format\":1".to_vec()]), ["f0:1 no header"]);
     assert_eq!(faults(&[b"{\"format\":3,\"run\":\"r\",\"nodes\":[1]}\n".to_vec()]), ["f0:1 no header"]);
     assert_eq!(faults(&[vec![0xff, b'\n']]), ["f0:1 no header"]);
     assert_eq!(faults(&[text("r", &[1], &[])]), ["f0:2 no event"]);
@@ -86,6 +86,14 @@ fn a_malformed_line_is_rejected_at_its_line_number() {
     assert_eq!(edit("\"l\":2", "\"l\":-2"), ["f0:3 malformed line"]);
     assert_eq!(edit("\n{\"n\":1,\"s\":2", "\n\n{\"n\":1,\"s\":2"), ["f0:4 malformed line"]);
     assert_eq!(faults(&[text("r", &[1], &[(1, 1, read()), (1, 2, end(1))])]), ["f0:2 read"]);
+}
+
+#[test]
+fn the_last_line_may_be_empty_or_lack_its_line_feed() {
+    let good = text("r", &[1], &[(1, 1, start()), (1, 2, end(1))]);
+    for ending in ["", "\n\n", "\r\n\r\n", "\n \n "] {
+        assert_eq!(faults(&[[good.trim_ascii_end(), ending.as_bytes()].concat()]), [""; 0], "{ending:?}");
+    }
 }
 
 #[test]

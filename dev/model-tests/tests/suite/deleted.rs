@@ -79,10 +79,11 @@ fn a_deleted_topic_can_be_recreated_with_the_same_name() {
 }
 
 #[test]
-fn each_new_partition_adds_a_metadata_record() {
+fn partitions_are_created_in_order_and_may_share_a_metadata_offset() {
     let next = TopicPartition { partition: 1, ..TP };
     assert!(with(&[create(next, 4)]).accepted);
-    assert!(!with(&[create(next, 3)]).accepted, "the metadata log has no room for its record");
+    assert!(with(&[create(next, 3)]).accepted);
+    assert!(!with(&[create(next, 2)]).accepted, "the metadata log goes back");
     assert!(!with(&[create(TopicPartition { partition: 2, ..TP }, 5)]).accepted, "the next partition is 1");
 }
 
