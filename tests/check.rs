@@ -512,9 +512,10 @@ fn the_explorer_serves_only_its_own_page() {
         stream.read_to_string(&mut response).unwrap();
         response.split(' ').nth(1).unwrap().to_owned()
     };
-    assert_eq!(status("GET /.status", &format!("Host: {address}")), "200");
-    assert_eq!(status("POST /.runtocompletion", &format!("Host: {address}\r\nOrigin: http://elsewhere.test")), "403");
-    assert_ne!(status("GET /.status", "Host: elsewhere.test"), "200");
+    assert_eq!(status("GET /", &format!("Host: {address}")), "200");
+    assert_eq!(status("GET /?steps=9999", &format!("Host: {address}")), "404");
+    assert_eq!(status("POST /", &format!("Host: {address}\r\nOrigin: http://elsewhere.test")), "403");
+    assert_ne!(status("GET /", "Host: elsewhere.test"), "200");
 }
 
 #[test]

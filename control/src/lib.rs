@@ -102,7 +102,7 @@ pub use admin::{Admin, NewTopic};
 pub use application::{Finding, FindingKind};
 pub use error::Error;
 pub use http::{
-    Allowed, RegistryAddress, TOKEN_VARIABLE, control_token, explorer::guard_explorer, local_url, serve_job,
+    Allowed, RegistryAddress, TOKEN_VARIABLE, control_token, explorer::serve_explorer, local_url, serve_job,
     serve_schema_registry,
 };
 pub use local::{Local, TraceRecorder};

@@ -57,7 +57,7 @@ use search::Searcher;
 
 pub use changes::Changes;
 pub use harms::{GUARANTEES, when_not_guaranteed};
-pub(crate) use harms::{Harms, Watch, watched};
+pub(crate) use harms::{Harms, severity_rank, shows_harm, watched};
 pub use mutants::{Planned, planned};
 pub use report::{LevelReport, ModelReport, MutantReport, PropertyReport, PropertyResult, Report};
 pub use request::{Engine, Mutants, Request};

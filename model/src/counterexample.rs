@@ -134,6 +134,9 @@ pub struct Counterexample {
     pub steps: Vec<Step>,
     /// The steps that cause the problem.
     pub marks: Vec<Mark>,
+    /// The index of each step among the actions of its state. The steps of a failed recovery are left out.
+    #[serde(skip)]
+    pub choices: Vec<usize>,
 }
 
 impl Counterexample {
@@ -175,13 +178,7 @@ impl Counterexample {
         }
         let wrong = match invariant {
             None => "The model deadlocks: work remains, but no step is possible.".to_owned(),
-            Some(invariant) => model.wrong(invariant, &state).unwrap_or_else(|| match invariant.kind() {
-                Kind::Sometimes => invariant.statement().to_owned(),
-                Kind::Always => format!("The last state violates this invariant: \"{}\"", invariant.statement()),
-                Kind::Convergence => {
-                    format!("The system never recovers, which violates this invariant: \"{}\"", invariant.statement())
-                }
-            }),
+            Some(invariant) => what_is_wrong(model, invariant, &state),
         };
         let last_step_is_wrong = invariant.is_none_or(|invariant| match invariant.kind() {
             Kind::Always => true,
@@ -191,8 +188,19 @@ impl Counterexample {
             Kind::Convergence => false,
         });
         let marks = marks(model, &path, last_step_is_wrong);
-        let invariant = invariant.map(Invariant::id);
-        Counterexample { model: name, bound, mutant: None, invariant, guaranteed: true, wrong, start, steps, marks }
+        let (invariant, choices) = (invariant.map(Invariant::id), trail.choices.clone());
+        Counterexample {
+            model: name,
+            bound,
+            mutant: None,
+            invariant,
+            guaranteed: true,
+            wrong,
+            start,
+            steps,
+            marks,
+            choices,
+        }
     }
 
     /// Replays the choices of a shortest path, and also returns the last state. The caller fills in `wrong`.
@@ -221,9 +229,21 @@ impl Counterexample {
             start,
             steps,
             marks,
+            choices: choices.to_vec(),
         };
         Some((counterexample, state))
     }
+}
+
+/// Says in a sentence how a state violates an invariant, or is a witness of one.
+pub(crate) fn what_is_wrong<M: Show>(model: &M, invariant: Invariant, state: &M::State) -> String {
+    model.wrong(invariant, state).unwrap_or_else(|| match invariant.kind() {
+        Kind::Sometimes => invariant.statement().to_owned(),
+        Kind::Always => format!("The last state violates this invariant: \"{}\"", invariant.statement()),
+        Kind::Convergence => {
+            format!("The system never recovers, which violates this invariant: \"{}\"", invariant.statement())
+        }
+    })
 }
 
 /// The actions that the model tries in a state.

@@ -6,12 +6,16 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 use super::counterexample::legend;
 use super::diagram::diagram;
 
+/// A page may have its own styles and the pictures that it contains, and nothing else.
+const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
+
 const STYLE: &str = "
 :root { color-scheme: light dark; --rule: #8884; --mark: #ffd54f55; --wrong: #d9383a; }
 body { font: 15px/1.5 system-ui, sans-serif; max-width: 78rem; margin: 0 auto; padding: 1rem 1.5rem 4rem; }
 p, li { max-width: 52rem; overflow-wrap: anywhere; }
 h2 { margin-top: 2.5rem; overflow-wrap: anywhere; }
 code, pre { font: 0.9em/1.4 ui-monospace, monospace; }
+img { max-width: 100%; }
 pre, .wide { overflow-x: auto; }
 table { border-collapse: collapse; font-size: 0.87em; }
 th, td { border: 1px solid var(--rule); padding: 0.25rem 0.5rem; text-align: left; vertical-align: top; }
@@ -36,7 +40,7 @@ pub fn page(title: &str, body: Markup) -> String {
             head {
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1";
-                meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'";
+                meta http-equiv="Content-Security-Policy" content=(POLICY);
                 title { (title) }
                 style { (PreEscaped(STYLE)) }
             }
@@ -71,9 +75,7 @@ pub fn marked_steps(start: &[Node], steps: &[Step], marks: &[Mark], open: bool) 
     let before = std::iter::once(start).chain(steps.iter().map(|step| &step.nodes[..]));
     html! {
         @if !steps.is_empty() { div.wide tabindex="0" { (diagram(start, steps, marks)) } }
-        @if !marks.is_empty() {
-            ul.legend { @for (symbol, meaning) in legend(marks) { li { mark { (symbol) } " " (meaning) } } }
-        }
+        (legend_of(marks))
         @if !columns.is_empty() {
             details open[open] {
                 summary { "Each node after each step, with changes marked" }
@@ -87,6 +89,15 @@ pub fn marked_steps(start: &[Node], steps: &[Step], marks: &[Mark], open: bool) 
                     }
                 } }
             }
+        }
+    }
+}
+
+/// What each mark means.
+pub fn legend_of(marks: &[Mark]) -> Markup {
+    html! {
+        @if !marks.is_empty() {
+            ul.legend { @for (symbol, meaning) in legend(marks) { li { mark { (symbol) } " " (meaning) } } }
         }
     }
 }
