@@ -84,10 +84,11 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
             Format::Json => line(&json!({"command": "spec", "file": file, "page": page})),
         }
     } else {
-        let found = search::search(&sections, &args.words);
+        let searched = [&sections[..], &passages()].concat();
+        let found = search::search(&searched, &args.words);
         anyhow::ensure!(
             !found.is_empty(),
-            "no rule, invariant or deviation is called '{asked}' or has these words; the closest ids are {}",
+            "no rule, invariant or deviation is called '{asked}', and no page has these words; the closest ids are {}",
             closest(&asked, &sections)
         );
         matches(&found, args.format)
@@ -107,6 +108,24 @@ fn matches(found: &[&Section], format: Format) -> String {
 
 fn sections() -> Vec<Section> {
     PAGES.iter().flat_map(|(file, page)| sections_of(file, page)).collect()
+}
+
+/// The rest of the book's pages, from one heading to the next. A passage has its page's name as its id, and its heading
+/// as its first paragraph.
+fn passages() -> Vec<Section> {
+    let of_page = |(file, page): (&'static str, &'static str)| {
+        let id = file.trim_start_matches("specs/");
+        let texts = page.split("\n#").map(|text| text.trim_start_matches(['#', ' ']));
+        let is_labelled = |text: &&str| text.lines().next().is_some_and(|heading| heading.ends_with(']'));
+        texts.filter(move |text| !is_labelled(text)).map(move |text| Section {
+            what: "page",
+            id,
+            file,
+            text,
+            generated: "",
+        })
+    };
+    pages::of_the_book().flat_map(of_page).collect()
 }
 
 fn sections_of(file: &'static str, page: &'static str) -> Vec<Section> {

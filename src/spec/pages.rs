@@ -29,6 +29,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "guarantees.md",
     "witnesses.md",
     "traces.md",
+    "trace-fields.md",
     "tla/README.md",
     "deviations.md",
     "findings/README.md",
@@ -109,6 +110,12 @@ pub(super) const PICTURES: &[(&str, &str)] = pages![
 pub(super) fn find(page: &str) -> Option<(&'static str, &'static str)> {
     let page = page.split_once('#').map_or(page, |(path, _anchor)| path);
     PAGES.iter().copied().find(|(path, _)| *path == page || path.strip_prefix("specs/") == Some(page))
+}
+
+/// The pages that the book for users has too. The others are for maintainers.
+pub(super) fn of_the_book() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let contents = include_str!("../../docs/SUMMARY.md");
+    PAGES.iter().copied().filter(|(path, _)| contents.contains(&format!("/{path})")))
 }
 
 /// The first paragraph of a page below `specs/`.

@@ -1,4 +1,4 @@
-//! Finds the rules, invariants and deviations that are about some words, or that answer a question.
+//! Finds the rules, invariants, deviations and passages that are about some words, or that answer a question.
 
 use super::{Section, first_sentence};
 
@@ -11,7 +11,7 @@ const FILLERS: &str = "a an and any apache are at be become by can could do does
     the there to true under what when where which who why will with";
 
 /// A query with a word on the left also finds the words on the right.
-const SYNONYMS: [(&str, &str); 17] = [
+const SYNONYMS: [(&str, &str); 19] = [
     ("data message", "record"),
     ("loss lose lost disappear", "loss lose lost durable"),
     ("acknowledge", "acks"),
@@ -29,6 +29,8 @@ const SYNONYMS: [(&str, &str); 17] = [
     ("kraft raft zookeeper", "quorum"),
     ("in-sync", "isr"),
     ("queue", "share"),
+    ("fsync", "flush unflushed"),
+    ("jbod", "directory disk"),
 ];
 
 /// Several words that a query means as one.
@@ -98,7 +100,7 @@ fn scores(entries: &[Entry], term: &str) -> Vec<usize> {
 }
 
 /// The sections that have the words, the best first. A word counts most in the id, then in the first sentence, and a
-/// rare word counts more than a common one. Invariants count more than rules, and rules more than deviations.
+/// rare word counts more than a common one. Invariants count most, then rules, deviations and other passages.
 pub(super) fn search<'a>(sections: &'a [Section], words: &[String]) -> Vec<&'a Section> {
     let entries = Vec::from_iter(sections.iter().map(Entry::of));
     let terms = Vec::from_iter(terms(words).iter().map(|term| scores(&entries, term)));
@@ -115,7 +117,8 @@ pub(super) fn search<'a>(sections: &'a [Section], words: &[String]) -> Vec<&'a S
         let weight = match section.what {
             "invariant" => 6,
             "rule" => 4,
-            _ => 2,
+            "deviation" => 2,
+            _ => 1,
         };
         (present >= needed).then_some((sum * weight, section))
     };
@@ -129,7 +132,22 @@ mod tests {
     use super::*;
 
     fn ids(words: &str) -> Vec<&'static str> {
-        search(&super::super::sections(), &[words.to_owned()]).iter().map(|section| section.id).collect()
+        let all = [super::super::sections(), super::super::passages()].concat();
+        search(&all, &[words.to_owned()]).iter().map(|section| section.id).collect()
+    }
+
+    #[test]
+    fn an_operators_terms_find_a_page_that_explains_them() {
+        for (words, page) in [
+            ("commitAsync", "offsets.md"),
+            ("offsets.retention.minutes", "offsets.md"),
+            ("fsync", "acks.md"),
+            ("preferred leader", "election.md"),
+            ("replace a disk", "disks.md"),
+        ] {
+            let found = ids(words);
+            assert!(found.contains(&page), "{words}: {found:?}");
+        }
     }
 
     #[test]

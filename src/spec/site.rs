@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::{Context as _, anyhow};
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use bellwether_check::progress_bar;
 use bellwether_model::bound::line;
 use bellwether_model::check::{self, Mutants, Request};
@@ -28,8 +29,6 @@ pub(super) fn write(directory: &Path, shows_progress: bool) -> anyhow::Result<us
         file.parent().map_or(Ok(()), create)?;
         save(&file, &render(path, text, &mutants))?;
     }
-    create(&directory.join("pictures"))?;
-    PICTURES.iter().try_for_each(|(path, picture)| save(&directory.join(file_of(path)), picture))?;
     Ok(PAGES.len())
 }
 
@@ -91,6 +90,12 @@ fn address(page: &str, link: &str) -> Option<String> {
     PAGES.iter().any(|(path, _)| *path == target).then(|| format!("{}{}{fragment}", top(page), file_of(&target)))
 }
 
+/// A picture as a `data:` address, because a page may load nothing from elsewhere. `None` for the picture of a mutant.
+fn embedded(link: &str) -> Option<String> {
+    let (_, picture) = PICTURES.iter().find(|(path, _)| path.ends_with(link))?;
+    Some(format!("data:image/svg+xml;base64,{}", BASE64_STANDARD.encode(picture)))
+}
+
 /// The relative path from a page to the top of the directory.
 fn top(page: &str) -> String {
     "../".repeat(file_of(page).matches('/').count())
@@ -104,12 +109,11 @@ fn render(path: &str, text: &str, additions: &Additions) -> String {
     let mut remaining = parsed.iter().enumerate();
     while let Some((nth, event)) = remaining.next() {
         match event.clone() {
-            // The diagram of a mutant is among the additions, together with the state after each step.
-            Event::Start(Tag::Image { dest_url, .. })
-                if !PICTURES.iter().any(|(path, _)| path.ends_with(&*dest_url)) =>
-            {
-                remaining.find(|(_, event)| matches!(event, Event::End(TagEnd::Image)));
-            }
+            Event::Start(Tag::Image { link_type, dest_url, title, id }) => match embedded(&dest_url) {
+                Some(data) => events.push(Event::Start(Tag::Image { link_type, dest_url: data.into(), title, id })),
+                // The diagram of a mutant is among the additions, together with the state after each step.
+                None => drop(remaining.find(|(_, event)| matches!(event, Event::End(TagEnd::Image)))),
+            },
             Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
                 let heading = heading(&parsed[nth..]);
                 let id = anchor(&heading);
@@ -161,7 +165,7 @@ mod tests {
         let (_, rule) = site["acks.html"].split_once(r#"<h3 id="ruleacksall-high-watermark">"#).unwrap();
         let section = rule.split("<h3").next().unwrap();
         assert!(section.contains("<svg") && section.contains("Fewer replicas than"), "{section}");
-        assert!(site["acks.html"].contains(r#"<img src="pictures/acks.svg""#) && site["acks.html"].contains(FOLD[0]));
+        assert!(site["acks.html"].contains(r#"<img src="data:image/svg"#) && site["acks.html"].contains(FOLD[0]));
 
         let mut links = 0;
         for (file, text) in &site {

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -126,6 +126,21 @@ test("the specs lead from their summary to each rule's diagram", async (t) => {
     await picture(page, `spec-${title.split(" ").at(-1)}`);
     await page.locator("nav a").click();
   }
+  let pictures = 0;
+  for (const file of readdirSync(join(folder, "site")).filter((name) => name.endsWith(".html"))) {
+    await page.goto(pathToFileURL(join(folder, "site", file)).href);
+    const widths = await page.evaluate(() => [...document.images].map((image) => image.naturalWidth));
+    assert.ok(!widths.includes(0), file);
+    pictures += widths.length;
+  }
+  assert.ok(pictures >= 16, String(pictures));
+});
+
+test("no step of a rejected trace is cut off", async (t) => {
+  const traces = fileURLToPath(new URL("../../conformance/traces/bad", import.meta.url));
+  const page = await written(t, ["validate", traces], 1, "bad.html");
+  assert.ok((await page.locator("svg.diagram").count()) > 100);
+  assert.deepEqual(await cutOff(page), []);
 });
 
 test("a sweep shows its failure before its schedules", async (t) => {
@@ -140,29 +155,62 @@ test("a sweep shows its failure before its schedules", async (t) => {
   await picture(page, "sweep");
 });
 
-for (const [model, options, node, found] of [
-  ["replication", "--mutant acks.all-high-watermark", "broker 0: is leader", "acks.all-is-replicated"],
-  ["groups", "--mutant assignment.revoke-first", "client 0: is", "assignment."],
-  ["transactions", "--bound older late=1 aborts=1", "process 0: is", "txn.all-or-nothing, where not guaranteed"],
-  ["quorum", "--bound static wipe pre-vote=false", "node 0: is", "quorum.leader-completeness, where not guaranteed"],
-]) {
-  test(`the Explorer takes steps of ${model}, and finds what breaks`, async (t) => {
-    const child = spawn(BELLWETHER, `explore ${model} ${options} --listen 127.0.0.1:0 --format json`.split(" "));
-    t.after(() => child.kill("SIGKILL"));
-    const { value: line } = await createInterface(child.stdout)[Symbol.asyncIterator]().next();
-    const page = await open(t, browser, JSON.parse(line).url);
-    for (let taken = 0; taken < 4; taken++) {
-      await page.locator(`nav > ul:last-child a[href^="#/steps${"/0".repeat(taken)}/"]`).first().click();
-      await page.locator(".path-list li").nth(taken + 1).waitFor();
-    }
-    assert.equal(await page.locator("g.step").count(), 3);
-    assert.ok((await page.locator("section").innerText()).includes(String(node)));
+/**
+ * Starts the Explorer, and opens its page in a window of 1,280 by 800 once its search has ended.
+ * @param {import("node:test").TestContext} t
+ * @param {string} args
+ */
+async function explorer(t, args) {
+  const child = spawn(BELLWETHER, `explore ${args} --listen 127.0.0.1:0 --format json`.split(" "));
+  t.after(() => child.kill("SIGKILL"));
+  const { value: line } = await createInterface(child.stdout)[Symbol.asyncIterator]().next();
+  const page = await open(t, browser, JSON.parse(line).url);
+  await page.setViewportSize({ width: 1280, height: 800 });
+  while ((await page.locator(".searching").count()) > 0) await page.reload();
+  return page;
+}
 
-    await page.getByRole("button", { name: "Run to completion" }).click();
-    await page.getByRole("link", { name: `Always ${found}` }).first().click();
-    await page.waitForFunction(() => document.querySelectorAll("g.step").length !== 3);
-    const state = await page.locator("section").boundingBox();
-    assert.ok(state && state.width > 600 && state.x + state.width <= 1366, JSON.stringify(state));
+test("the Explorer marks the step that violates an invariant, with the choices in view", async (t) => {
+  const page = await explorer(t, "replication --mutant acks.all-high-watermark");
+  await page.getByRole("link", { name: /produce, acks=all/ }).click();
+  assert.equal(await page.locator(".fine").count(), 1);
+  await page.getByRole("link", { name: /acknowledged/ }).click();
+  assert.match(await page.locator(".wrong").innerText(), /^VIOLATED: acks.all-is-replicated, after step 2. Fewer/);
+  assert.match(await page.locator("g.step text.symbols").textContent() ?? "", /X/);
+  assert.match(await page.locator("ul.legend").innerText(), /impossible with the rule acks.all-high-watermark/);
+  await picture(page, "explore");
+});
+
+test("the Explorer has the shortest path to a lost record, and a fault to try by default", async (t) => {
+  const page = await explorer(t, "replication --bound elections=1 acks=1");
+  assert.match(await page.locator(".bound").innerText(), /elections=1/);
+  await page.getByRole("link", { name: "The settings allow this: acks.one-is-lost" }).click();
+  assert.match(await page.locator(".wrong").innerText(), /lacks record 0, which was acknowledged/);
+  assert.deepEqual(await page.locator("g.step text.symbols").allTextContents(), ["F", "X"]);
+  assert.equal(await page.locator("g.step").count(), 3);
+  const plain = await explorer(t, "replication");
+  assert.ok((await plain.getByRole("link", { name: /crashes/ }).count()) > 0);
+});
+
+for (const [args, node, found] of [
+  ["replication --as kafka-4.4 --bound failed-dirs=1 stops=1 brokers=2", "broker 0: is", "VIOLATED"],
+  ["groups --mutant assignment.revoke-first", "client 0: is", "VIOLATED: assignment."],
+  ["transactions --bound older late=1 aborts=1", "process 0: is", "allow this: txn.all-or-nothing"],
+  ["quorum --bound static wipe pre-vote=false", "node 0: is", "allow this: quorum.leader-completeness"],
+]) {
+  const model = String(args).split(" ")[0];
+  test(`the Explorer takes steps of ${model}, and finds what breaks`, async (t) => {
+    const page = await explorer(t, String(args));
+    for (let taken = 0; taken < 3; taken++) await page.locator(".choices a").first().click();
+    await page.locator("g.step").nth(2).waitFor();
+    assert.ok((await page.locator(".nodes").innerText()).includes(String(node)));
+
+    await page.getByRole("link", { name: String(found) }).first().click();
+    assert.ok((await page.locator(".wrong").first().innerText()).length > 40);
+    for (const part of [page.getByRole("heading", { name: "Choose a step" }), page.locator("g.step rect.cause").last()]) {
+      const box = await part.boundingBox();
+      assert.ok(box && box.y >= 0 && box.y + box.height <= 800 && box.x + box.width <= 1280, JSON.stringify(box));
+    }
     await picture(page, `explore-${model}`);
   });
 }

@@ -12,7 +12,7 @@ const LINE: usize = 17;
 const GAP: usize = 9;
 /// The column with the marks and the number of a step.
 const NUMBER: usize = 64;
-/// A line of text has at most this many characters, unless one word is longer.
+/// A line of text has at most this many characters.
 const COLUMNS: usize = 72;
 /// The same for a picture, which must fit the column of a page.
 const COLUMNS_OF_A_PICTURE: usize = 50;
@@ -93,9 +93,11 @@ fn arrow(from: usize, to: usize, y: usize) -> Markup {
 fn wrapped(text: &str, columns: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
-        match lines.last_mut().filter(|line| line.chars().count() + word.chars().count() < columns) {
-            Some(line) => line.extend([" ", word]),
-            None => lines.push(word.to_owned()),
+        let word = Vec::from_iter(word.chars());
+        match lines.last_mut().filter(|line| line.chars().count() + word.len() < columns) {
+            Some(line) => line.extend([' '].iter().chain(&word)),
+            // An event of a trace may have a long list without spaces. Its ids have many capitals, which are wide.
+            None => lines.extend(word.chunks(columns * 3 / 4).map(String::from_iter)),
         }
     }
     lines
@@ -123,5 +125,10 @@ mod tests {
     fn long_texts_are_wrapped_between_words() {
         let lines = wrapped(&"abcdefghi ".repeat(15), COLUMNS);
         assert_eq!(lines.iter().map(String::len).collect::<Vec<_>>(), [69, 69, 9]);
+    }
+
+    #[test]
+    fn a_word_that_is_longer_than_a_line_is_split() {
+        assert_eq!(wrapped("a bcdéfghij k", 4), ["a", "bcd", "éfg", "hij", "k"]);
     }
 }
