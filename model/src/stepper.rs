@@ -129,7 +129,7 @@ impl<M: Checked> Stepper for Stepped<M> {
         path.marks.sort_by_key(|mark| (mark.step, mark.kind));
 
         let possible = |(choice, action): (usize, M::Action)| {
-            let after = model.next_state(&state, action.clone())?;
+            let after = model.next_state(&state, action)?;
             Some((choice, model.describe(&state, &action, &after)))
         };
         let next = enabled(model, &state).into_iter().enumerate().filter_map(possible).collect();

@@ -15,7 +15,7 @@ use crate::{Header, Line, ReplicaKey, TopicId, TopicPartition};
 #[expect(dead_code, reason = "only its schema is used")]
 enum TraceLine {
     Header(Header),
-    Event(Line),
+    Event(Box<Line>),
 }
 
 const UUID: &str = "[A-Za-z0-9_-]{21}[AQgw]";
