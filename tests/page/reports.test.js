@@ -177,7 +177,7 @@ test("the Explorer marks the step that violates an invariant, with the choices i
   await page.getByRole("link", { name: /acknowledged/ }).click();
   assert.match(await page.locator(".wrong").innerText(), /^VIOLATED: acks.all-is-replicated, after step 2. Fewer/);
   assert.match(await page.locator("g.step text.symbols").textContent() ?? "", /X/);
-  assert.match(await page.locator("ul.legend").innerText(), /impossible with the rule acks.all-high-watermark/);
+  assert.match(await page.locator("ul.legend").last().innerText(), /impossible with the rule acks.all-high-watermark/);
   await picture(page, "explore");
 });
 
@@ -189,7 +189,7 @@ test("the Explorer has the shortest path to a lost record, and a fault to try by
   assert.deepEqual(await page.locator("g.step text.symbols").allTextContents(), ["F", "X"]);
   assert.equal(await page.locator("g.step").count(), 3);
   const plain = await explorer(t, "replication");
-  assert.ok((await plain.getByRole("link", { name: /crashes/ }).count()) > 0);
+  assert.ok((await plain.getByRole("link", { name: "broker 0: stops" }).count()) > 0);
 });
 
 for (const [args, node, found] of [
