@@ -100,16 +100,23 @@ pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
     rustc.env("CARGO_PKG_NAME", "bellwether").env("CARGO_PKG_VERSION", env!("CARGO_PKG_VERSION"));
     for dependency in items(&package["dependencies"]).filter(|dependency| dependency["kind"].is_null()) {
         let name = dependency["name"].as_str().unwrap_or_default().replace('-', "_");
-        rustc.arg(format!("--extern={name}={}", library(&built, &name)?));
+        let requirement = dependency["req"].as_str().unwrap_or_default();
+        rustc.arg(format!("--extern={name}={}", library(&built, &name, requirement)?));
     }
     fs::create_dir_all(&folder).map_err(at(&folder))?;
     output(rustc.arg("-o").arg(&path).env("CARGO_MANIFEST_DIR", root).current_dir(root))?;
     Ok(path)
 }
 
-/// The file of a library, according to Cargo's messages.
-fn library<'a>(messages: &'a [Value], name: &str) -> Result<&'a str, String> {
-    let files = messages.iter().filter(|m| m["target"]["name"] == name).flat_map(|m| items(&m["filenames"]));
+/// The file of a library, according to Cargo's messages. Other crates may need other major versions of it, so this takes
+/// the version requirement too, such as `^0.23`.
+fn library<'a>(messages: &'a [Value], name: &str, requirement: &str) -> Result<&'a str, String> {
+    let version = requirement.trim_start_matches(['^', '=']);
+    let major = Vec::from_iter(version.split('.').take(if version.starts_with("0.") { 2 } else { 1 })).join(".");
+    let has_version =
+        |m: &&Value| version == "*" || m["package_id"].as_str().is_some_and(|id| id.contains(&format!("@{major}.")));
+    let builds = messages.iter().filter(|m| m["target"]["name"] == name).filter(has_version);
+    let files = builds.flat_map(|m| items(&m["filenames"]));
     match files.filter_map(Value::as_str).filter(|file| file.ends_with(".rlib")).collect::<Vec<_>>()[..] {
         [one] => Ok(one),
         ref found => Err(format!("expected one build of {name}, found {found:?}")),
