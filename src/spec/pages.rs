@@ -114,8 +114,9 @@ pub(super) fn find(page: &str) -> Option<(&'static str, &'static str)> {
 
 /// The pages that the book for users has too. The others are for maintainers.
 pub(super) fn of_the_book() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let contents = include_str!("../../docs/SUMMARY.md");
-    PAGES.iter().copied().filter(|(path, _)| contents.contains(&format!("/{path})")))
+    let others = ["SUMMARY.md", "decisions/", "findings/programs/", "tla/"];
+    let is_in_book = move |page: &str| others.iter().all(|other| !page.starts_with(other));
+    PAGES.iter().copied().filter(move |(path, _)| path.strip_prefix("specs/").is_some_and(is_in_book))
 }
 
 /// The first paragraph of a page below `specs/`.
@@ -132,6 +133,13 @@ mod tests {
         let listed = PAGES[0].1.split("](").skip(1).filter_map(|rest| rest.split_once(')'));
         let missing = |path: &&str| find(path.trim_start_matches("../")).is_none();
         assert_eq!(listed.map(|(path, _)| path).filter(missing).collect::<Vec<_>>(), [""; 0]);
+    }
+
+    #[test]
+    fn the_search_has_the_same_pages_as_the_book() {
+        let contents = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/SUMMARY.md")).unwrap();
+        let listed = PAGES.iter().map(|(path, _)| *path).filter(|path| contents.contains(&format!("/{path})")));
+        assert_eq!(Vec::from_iter(of_the_book().map(|(path, _)| path)), Vec::from_iter(listed));
     }
 
     #[test]
