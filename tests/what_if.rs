@@ -57,6 +57,7 @@ fn a_change_that_could_have_no_effect_is_refused() {
         ("--without access.prefix", "no model covers it"),
         ("groups --without fetch.leader-epoch", "belongs to the model replication"),
         ("--without fetch.leader-epoch --breaks txn.all-or-nothing", "belongs to the model replication"),
+        ("--bounds groups --without fetch.leader-epoch", "cannot be used with"),
         ("--without fetch.leader-epoch --mutant acks.min-isr", "cannot be used with"),
     ] {
         let out = bellwether(format!("check {arguments}").split(' '));

@@ -49,7 +49,7 @@ pub struct Args {
     #[command(flatten)]
     bound: BoundArgs,
     /// Explore nothing: list the keys of a model's bound, with their meanings and defaults
-    #[arg(long, value_name = "MODEL", value_parser = PossibleValuesParser::new(MODELS), conflicts_with_all = ["models", "bound", "mutant", "html", "itf", "drawn", "engine"])]
+    #[arg(long, value_name = "MODEL", value_parser = PossibleValuesParser::new(MODELS), conflicts_with_all = ["models", "bound", "mutant", "with", "without", "html", "itf", "drawn", "engine"])]
     pub(super) bounds: Option<String>,
     /// Which protocol to explore
     #[arg(long = "as", value_enum, default_value_t = As::Design, conflicts_with = "mutant")]
