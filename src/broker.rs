@@ -9,13 +9,13 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use bellwether_broker::launch::{Options, SecurityOptions, Setup, ZooKeeper, with_memory_hint};
-use bellwether_broker::{HostPort, TraceSink};
+use bellwether_broker::{Config, HostPort, TraceSink};
 use bellwether_control::NewTopic;
 use bellwether_security::sasl::Mechanism;
 use bellwether_trace::NodeId;
 
 use crate::environment;
-use crate::serve::{self, Stop};
+use crate::serve::{self, Ready, ReadyListener, Stop};
 
 pub(crate) use bellwether_broker::launch::{as_test_cluster, quicken_coordinators};
 
@@ -26,7 +26,7 @@ const STOP_WITHIN: Duration = Duration::from_millis(1800);
 ///
 /// Data is kept in memory unless --data-dir is set. Prints one line to stdout when all brokers are ready:
 /// `ready bootstrap=h:p,h:p ms=N`, followed by `control=h:p` with --control and `schema-registry=URL` with
-/// --schema-registry. Logs go to stderr (set the level with RUST_LOG).
+/// --schema-registry. With several listeners, `listener=NAME:PROTOCOL:h:p,h:p` follows for each. Logs go to stderr (set the level with RUST_LOG).
 #[derive(clap::Args)]
 #[command(
     after_help = "Example: bellwether broker --nodes 3 --listen 127.0.0.1:0 --test-timeouts --trace run.ndjson -c min.insync.replicas=2"
@@ -86,6 +86,10 @@ pub(crate) struct Args {
     /// Create this topic at the start, and again after each reset. May be repeated.
     #[arg(long = "topic", value_name = "NAME[:PARTITIONS[:REPLICAS]]")]
     topics: Vec<NewTopic>,
+    /// Start with the topics, schemas, records and committed offsets in this YAML or JSON file, and return to them after
+    /// each reset. A data directory that has topics is not seeded.
+    #[arg(long, value_name = "FILE", overrides_with = "seed_file")]
+    seed_file: Option<PathBuf>,
     /// Also serve a Schema Registry at this address. A port alone means 127.0.0.1, and port 0 picks a free one. Anybody
     /// who can reach it can change all schemas. To reach it under a public host name, list that in
     /// BELLWETHER_CONTROL_HOSTS.
@@ -135,8 +139,8 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
         // Standard error may be closed, or on a full disk.
         let _ = writeln!(std::io::stderr(), "note: this build is unoptimised; to measure it, build with --release");
     }
-    let is_controlled =
-        args.serve.control().is_some() || args.schema_registry.is_some() || args.verify || !args.topics.is_empty();
+    let has_contents = !args.topics.is_empty() || args.seed_file.is_some();
+    let is_controlled = args.serve.control().is_some() || args.schema_registry.is_some() || args.verify || has_contents;
     let outcome = match is_controlled {
         true => serve::run_on_this_thread(controlled::run(&args, setup, began)),
         false if setup.nodes == Some(1) && setup.config.log_dir.is_none() => {
@@ -198,11 +202,12 @@ async fn run_plain(args: &Args, mut setup: Setup, began: Instant) -> anyhow::Res
         Some(path) => setup.trace_file(path, args.rules_off())?,
         None => TraceSink::off(),
     });
-    let id = setup.config.node_id;
+    let (id, config) = (setup.config.node_id, setup.config.clone());
     let running = setup.start(sink.clone()).await?;
     tokio::select! {
         () = running.ready() => {
-            args.serve.print_ready(&running.bootstrap(), None, None, began)?;
+            let listeners = listeners(&config, |name| running.addresses_of(name));
+            args.serve.print_ready(&Ready { listeners, ..Ready::at(running.bootstrap()) }, began)?;
             if args.from_env {
                 environment::announce(id);
             }
@@ -215,6 +220,17 @@ async fn run_plain(args: &Args, mut setup: Setup, began: Instant) -> anyhow::Res
         sink.end(id);
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// The listeners for clients, if there are several.
+fn listeners(config: &Config, addresses_of: impl Fn(&str) -> Vec<HostPort>) -> Vec<ReadyListener> {
+    let described = config.listeners.iter().map(|listener| ReadyListener {
+        name: listener.name.clone(),
+        protocol: config.protocol_of(&listener.name).name(),
+        bootstrap: Vec::from_iter(addresses_of(&listener.name).iter().map(HostPort::to_string)).join(","),
+    });
+    let advertised = Vec::from_iter(described.filter(|listener| !listener.bootstrap.is_empty()));
+    if advertised.len() > 1 { advertised } else { Vec::new() }
 }
 
 /// Returns false if the process was asked to stop while it waited for ZooKeeper or other controllers.

@@ -100,7 +100,8 @@ async fn start(args: &Args, security: ProxySecurity, began: Instant) -> anyhow::
     let proxy =
         Proxy::start(&args.bootstrap, &args.listen, args.advertise.as_deref(), requests.clone(), security).await?;
     let addresses: Vec<_> = proxy.nodes().into_iter().map(|node| node.address).collect();
-    args.serve.print_ready(&addresses.join(","), listener.as_ref(), None, began)?;
+    args.serve
+        .print_ready(&serve::Ready { control: listener.as_ref(), ..serve::Ready::at(addresses.join(",")) }, began)?;
     let service = ControlService::new(proxy, requests, verdicts, Vec::new());
     if let Some(listener) = listener {
         tokio::spawn(service.clone().serve(listener, args.serve.token()));

@@ -74,7 +74,7 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
             url.get_or_insert(local_url(listener.local_addr()?));
             tokio::spawn(serve_schema_registry(listener, registry.clone(), setup.allowed.clone()));
         }
-        options.print_ready(&bootstrap.join(","), None, url.as_deref(), began)?;
+        options.print_ready(&serve::Ready { registry: url, ..serve::Ready::at(bootstrap.join(",")) }, began)?;
         if args.from_env {
             environment::write_ready_file();
             // A parent process may have stopped reading after the ready line.

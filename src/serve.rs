@@ -48,6 +48,29 @@ pub(crate) enum Format {
     Json,
 }
 
+/// What the ready line says.
+pub(crate) struct Ready<'a> {
+    pub(crate) bootstrap: String,
+    /// Empty unless there are several for clients.
+    pub(crate) listeners: Vec<ReadyListener>,
+    pub(crate) control: Option<&'a TcpListener>,
+    /// The URL of the Schema Registry.
+    pub(crate) registry: Option<String>,
+}
+
+#[derive(serde::Serialize)]
+pub(crate) struct ReadyListener {
+    pub(crate) name: String,
+    pub(crate) protocol: &'static str,
+    pub(crate) bootstrap: String,
+}
+
+impl Ready<'_> {
+    pub(crate) fn at(bootstrap: String) -> Self {
+        Ready { bootstrap, listeners: Vec::new(), control: None, registry: None }
+    }
+}
+
 /// Reads `[HOST:]PORT`.
 pub(crate) fn http_address(text: &str) -> Result<HostPort, String> {
     match text.strip_prefix(':').unwrap_or(text).parse() {
@@ -163,17 +186,13 @@ impl Options {
     }
 
     /// Prints the line that tells the parent process where to connect. On a terminal, a hint for people follows.
-    pub(crate) fn print_ready(
-        &self,
-        bootstrap: &str,
-        control: Option<&TcpListener>,
-        registry: Option<&str>,
-        began: Instant,
-    ) -> anyhow::Result<()> {
+    pub(crate) fn print_ready(&self, ready: &Ready<'_>, began: Instant) -> anyhow::Result<()> {
+        let (Ready { bootstrap, listeners, control, .. }, registry) = (ready, ready.registry.as_deref());
         // A package refuses a binary of another version.
         let mut end = if self.embedded { format!(" version={}", env!("CARGO_PKG_VERSION")) } else { String::new() };
         end.extend(registry.map(|url| format!(" schema-registry={url}")));
         end.extend(self.own_token.iter().map(|token| format!(" token={token}")));
+        end.extend(listeners.iter().map(|it| format!(" listener={}:{}:{}", it.name, it.protocol, it.bootstrap)));
         let (ms, control) = (began.elapsed().as_millis() as u64, control.map(TcpListener::local_addr).transpose()?);
         let line = match (self.format, control) {
             (Format::Json, _) if self.embedded => {
@@ -186,6 +205,9 @@ impl Options {
                     serde_json::json!({ "ready": true, "bootstrap": bootstrap, "ms": ms, "control": control });
                 if let Some(url) = registry {
                     line["schema_registry"] = url.into();
+                }
+                if !listeners.is_empty() {
+                    line["listeners"] = serde_json::json!(listeners);
                 }
                 line.to_string()
             }

@@ -40,6 +40,7 @@ pub(crate) use registry::RegistryCluster;
 pub(crate) use search::{Coverage, SEARCH_TIME};
 pub use sessions::Members;
 pub(crate) use startup_topics::StartupTopics;
+pub(crate) use topic_contents::Window;
 pub use topics::NewTopic;
 pub use views::{
     Assigned, BrokerView, Data, GroupView, HeaderView, MemberView, OffsetView, PartitionView, RecordView, Records,
@@ -83,6 +84,11 @@ impl Admin {
     /// Whether the target can inject faults on this node. It cannot if the node runs in another process.
     fn is_own(&self, node: NodeId) -> bool {
         self.target.nodes().iter().any(|own| own.id == node)
+    }
+
+    /// Whether no broker runs in another process.
+    pub(crate) fn has_all_brokers(&self) -> bool {
+        self.ids().into_iter().all(|node| self.is_own(node))
     }
 
     /// Refuses an operation that must really take these nodes down. That is impossible for a node in another process,

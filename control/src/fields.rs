@@ -17,7 +17,7 @@ use crate::spelling::{quote, unknown};
 
 pub(crate) use json::object;
 pub(crate) use table::{Condition, KINDS, Kind, MAX_PARTITIONS, OnAccess, OnCluster, OnNode, OnRequest, WAITS};
-pub use table::{OFFSETS, POINT, RECORDS, REQUESTS, RESET, TOPIC};
+pub use table::{OFFSETS, POINT, RECORDS, REQUESTS, RESET, TIMELINE, TOPIC};
 pub use types::{Type, millis};
 
 /// A kind of fault, a condition to wait for, or another call with fields.
@@ -79,6 +79,13 @@ pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Error> {
     T::deserialize(Value::Object(object)).map_err(|error| {
         Error::Invalid(format!("the body is wrong: {}", error.to_string().chars().take(300).collect::<String>()))
     })
+}
+
+/// Like [`parse`], for a body that may be large, and whose objects must keep the order of their members.
+pub(crate) fn parse_in_order<T: DeserializeOwned>(body: &[u8]) -> Result<T, Error> {
+    let text = bellwether_java::text::decode_whole(body);
+    // What is not a JSON object gets the same message as for any other call.
+    text.and_then(|text| serde_json::from_str(&text).ok()).map_or_else(|| parse(body), Ok)
 }
 
 /// Checks a body against the row of `table` that its field `tag` names.

@@ -10,7 +10,7 @@ mod watching;
 use std::sync::Arc;
 
 use axum::body::Bytes;
-use axum::extract::{Request, State};
+use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::http::{Method, StatusCode, Uri, header};
 use axum::middleware::map_request;
 use axum::response::{IntoResponse, Response};
@@ -22,7 +22,7 @@ use tokio::net::TcpListener;
 
 use crate::error::Error;
 use crate::faults::finish;
-use crate::fields::{self, KINDS, OFFSETS, POINT, RECORDS, REQUESTS, RESET, TOPIC, WAITS};
+use crate::fields::{self, KINDS, OFFSETS, POINT, RECORDS, REQUESTS, RESET, TIMELINE, TOPIC, WAITS};
 use crate::service::ControlService;
 use crate::spelling::{quote, unknown};
 use crate::summary::ConnectionGuard;
@@ -117,7 +117,7 @@ fn routes(service: Arc<ControlService>) -> Router {
         .route("/timeline", get(timeline))
         .route("/warnings", get(warnings))
         .route("/state", get(state))
-        .route("/records", get(records).post(produce))
+        .route("/records", get(records).post(produce).layer(DefaultBodyLimit::disable()))
         .route("/requests", get(requests))
         .route("/acls", get(acls))
         .route("/kinds", get(|| async { Json(fields::catalogue()) }))
@@ -188,8 +188,9 @@ async fn application(State(service): Shared) -> JsonResult {
     service.application().await.map(Json)
 }
 
-async fn timeline(State(service): Shared) -> Json {
-    Json(json!({"timeline": service.requests.timeline()}))
+async fn timeline(State(service): Shared, uri: Uri) -> JsonResult {
+    let since_ms = TIMELINE.check_query(uri.query().unwrap_or_default())?.get("since_ms");
+    Ok(Json(service.timeline(since_ms.unwrap_or(0)).await))
 }
 
 async fn point(State(service): Shared, Extension(ClientPort(port)): Extension<ClientPort>, body: Bytes) -> JsonResult {

@@ -46,12 +46,14 @@
 //! | layer | module | holds |
 //! |---|---|---|
 //! | basics | `error` | the crate's error type |
+//! | | `clock` | the time of day |
 //! | | `spelling` | quotes users' words in messages, and suggests the name that they meant |
 //! | | `names` | Kafka's names for APIs and errors |
 //! | | `target` | the trait for a cluster that can fail, and the faults on nodes |
 //! | | `admin` | what Kafka's protocol can do on any target: waits, elections, topics, records |
 //! | | `fields` | the table of faults, waits and their fields |
 //! | | `summary` | a request and its response in an application's terms |
+//! | | `activity` | who has written, joined and read what, and what was refused |
 //! | faults | `requests` | faults on requests, permissions and the Schema Registry; the request log and the time line |
 //! | | `faults` | the list of faults in effect, and what follows when they overlap |
 //! | targets | `upstream` | connections to brokers in other processes |
@@ -59,7 +61,9 @@
 //! | | `proxy` | any Kafka as a target |
 //! | verdicts | `application` | what the summaries show to have gone wrong for the clients |
 //! | | `verdict` | runs the oracle on the events of our nodes, and holds the evidence for both verdicts |
-//! | service | `service` | carries out calls, and decides which may run together |
+//! | | `report` | the likely cause of a failed test, from the activity and the state |
+//! | service | `seed` | reads a seed file, and writes it to a cluster |
+//! | | `service` | carries out calls, and decides which may run together |
 //! | sweep | `sweep` | plans schedules, injects them, and reports |
 //! | | `runner` | runs the test and the application of `bellwether sweep` |
 //! | HTTP | `metrics` | the text for Prometheus |
@@ -76,9 +80,11 @@
     warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
 )]
 
+mod activity;
 pub mod admin;
 mod application;
 pub mod client;
+mod clock;
 mod error;
 mod faults;
 pub mod fields;
@@ -88,8 +94,10 @@ mod metrics;
 mod names;
 mod page;
 mod proxy;
+mod report;
 pub mod requests;
 pub mod runner;
+mod seed;
 mod service;
 mod spelling;
 mod summary;
@@ -108,6 +116,7 @@ pub use http::{
 pub use local::{Local, TraceRecorder};
 pub use proxy::{Proxy, ProxySecurity};
 pub use requests::Requests;
+pub use seed::Seed;
 pub use service::ControlService;
 pub use target::{NodeFault, NodeState, NodeView, Party, Pending, Processes, Target};
 pub use verdict::{Recorder, Verdicts};

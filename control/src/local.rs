@@ -9,7 +9,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use bellwether_broker::{
-    Config, ControlError, ControlledCluster, ControlledNode, NodeStatus, Observer, Tap, TraceSink,
+    Config, ControlError, ControlledCluster, ControlledNode, HostPort, NodeStatus, Observer, Tap, TraceSink,
 };
 use bellwether_env::hosted::End;
 use bellwether_env::sim::HostId;
@@ -94,6 +94,11 @@ impl Local {
     /// Waits until all nodes serve clients.
     pub async fn ready(&self) -> Result<(), ControlError> {
         self.cluster.ready().await
+    }
+
+    /// The advertised addresses of a listener for clients.
+    pub fn addresses_of(&self, listener: &str) -> Vec<HostPort> {
+        self.cluster.nodes().iter().filter_map(|node| node.address_of(listener)).collect()
     }
 
     /// Shuts down the running nodes cleanly.

@@ -42,12 +42,21 @@ async fn view(service: &ControlService, location: &Location) -> Result<Markup, E
         View::Topic(topic) => {
             topics::view(location, &admin.state().await, topic, &admin.settings(topic).await.unwrap_or_default())
         }
-        View::Records(topic, from) => records::of_topic(service, location, topic, from).await,
+        View::Records(topic) => records::of_topic(service, location, topic).await,
         View::Partition(topic, index) => Ok(records::view(
             location,
             admin.last_records(topic, index, records::LIMIT, Some(&service.registry)).await?,
         )),
-        View::Group(id) => groups::view(location, &admin.state().await, id),
+        View::Group(id) => {
+            let state = admin.state().await;
+            match state.groups.iter().find(|group| group.id == id) {
+                Some(group) => Ok(groups::view(location, &state, group)),
+                // Only its coordinator can say that a group does not exist.
+                None => {
+                    admin.group(id).await.and(Err(Error::Unavailable("the group's coordinator has changed".into())))
+                }
+            }
+        }
         View::Requests => Ok(requests::view(
             location,
             service.requests.log(0),

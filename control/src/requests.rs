@@ -20,6 +20,7 @@ mod results;
 mod schedule;
 mod timeline;
 mod topics;
+mod watcher;
 
 use std::sync::Arc;
 
@@ -29,6 +30,7 @@ use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
+use crate::activity::Activity;
 use crate::admin::{NewTopic, StartupTopics};
 use crate::error::Error;
 pub use crate::names::{api_name, apis, error_codes, error_name, parse_api, parse_error};
@@ -77,7 +79,7 @@ pub struct Requests {
     /// Whether the clients' requests wait, because the requested topics do not exist yet.
     are_held: watch::Sender<bool>,
     observer: Arc<dyn RequestObserver>,
-    pub(crate) permissions: Arc<Permissions>,
+    pub(crate) permissions: Permissions,
     /// Set while a sweep runs its test.
     pub(crate) schedule: Mutex<Option<Arc<dyn FaultSchedule>>>,
 }
@@ -93,7 +95,7 @@ impl Requests {
             startup_topics: Mutex::default(),
             are_held: watch::Sender::new(false),
             observer,
-            permissions: Arc::default(),
+            permissions: Permissions::default(),
             schedule: Mutex::default(),
         })
     }
@@ -161,6 +163,16 @@ impl Requests {
         self.journal.lock().timeline.lines()
     }
 
+    /// At most `count` lines of the time line, from this time on.
+    pub(crate) fn end_of_timeline(&self, since_ms: u64, count: usize) -> Vec<String> {
+        self.journal.lock().timeline.latest(since_ms, count)
+    }
+
+    /// Reads or adds to what clients have done. Their requests wait meanwhile.
+    pub(crate) fn with_activity<T>(&self, work: impl FnOnce(&mut Activity) -> T) -> T {
+        work(&mut self.journal.lock().activity)
+    }
+
     /// The totals since the start or the last reset.
     pub fn counters(&self) -> Counters {
         self.journal.lock().counters.clone()
@@ -188,6 +200,6 @@ impl Tap for NodeTap {
     }
 
     fn watcher(&self) -> Option<Arc<dyn Watcher>> {
-        Some(self.requests.permissions.clone())
+        Some(self.requests.clone())
     }
 }

@@ -3,6 +3,7 @@
 
 mod inject;
 mod records;
+mod report;
 mod topics;
 mod wait;
 
@@ -19,6 +20,7 @@ use crate::error::Error;
 use crate::faults::{Faults, finish};
 use crate::fields::Values;
 use crate::requests::Requests;
+use crate::seed::Seed;
 use crate::target::{NodeState, Target};
 use crate::verdict::Verdicts;
 
@@ -71,8 +73,7 @@ pub struct ControlService {
     pub(crate) registry_url: OnceLock<String>,
     /// What the registry held after the first run of the latest sweep.
     pub(crate) schemas_of_first_run: Mutex<Option<Decoder>>,
-    /// The topics that exist at the start and after each reset.
-    topics: Vec<NewTopic>,
+    seed: Seed,
     /// Shared by changes, exclusive for a reset.
     access: RwLock<()>,
     /// The number of resets that wait for `access`.
@@ -82,14 +83,15 @@ pub struct ControlService {
 }
 
 impl ControlService {
-    /// A service for this cluster. `topics` are created by [`ControlService::prepare`] and after each reset.
+    /// A service for this cluster. [`ControlService::prepare`] and each reset give the cluster what `seed` holds.
     pub fn new(
         target: Arc<dyn Target>,
         requests: Arc<Requests>,
         verdicts: Arc<Verdicts>,
-        topics: Vec<NewTopic>,
+        seed: impl Into<Seed>,
     ) -> Arc<ControlService> {
-        requests.announce(&topics);
+        let seed = seed.into();
+        requests.announce(&seed.topics(false));
         let faults = Faults::new(target, requests.clone());
         let admin = Admin::new(Arc::new(faults.clone()));
         Arc::new(ControlService {
@@ -100,7 +102,7 @@ impl ControlService {
             faults,
             requests,
             verdicts,
-            topics,
+            seed,
             access: RwLock::default(),
             resets_waiting: watch::Sender::new(0),
             changes: Semaphore::new(MAX_CHANGES),
@@ -108,13 +110,33 @@ impl ControlService {
         })
     }
 
-    /// Creates the topics, unless they exist. In a cluster of several processes, first waits for the brokers that the
-    /// topics need.
+    /// Creates the topics, unless they exist, and applies the seed file if the cluster has no topics at all. In a cluster of
+    /// several processes, first waits for the brokers that the topics need.
     pub async fn prepare(&self) -> Result<(), Error> {
-        match self.faults.processes().filter(|_| !self.topics.is_empty()) {
-            Some(processes) => self.admin.ensure_when_joined(&self.topics, processes).await,
-            None => self.admin.ensure_topics(&self.topics).await.map(drop),
+        let processes = self.faults.processes();
+        if self.seed.has_file() && processes.is_some_and(|processes| !processes.may_be_alone) {
+            return Err(Error::Refused(
+                "a seed file needs all nodes in one process: start the broker with --nodes".into(),
+            ));
         }
+        self.seed.check_replicas(self.faults.brokers().len())?;
+        let is_seeded = self.seed.has_file() && !self.admin.has_topics().await?;
+        let topics = self.seed.topics(is_seeded);
+        match processes.filter(|_| !topics.is_empty()) {
+            Some(processes) => self.admin.ensure_when_joined(&topics, processes).await?,
+            None => drop(self.admin.ensure_topics(&topics).await?),
+        }
+        if is_seeded && let Err(error) = self.seed.write(&self.admin, &self.registry).await {
+            // A data directory with half of the seed would never get the rest.
+            self.faults.reset().await?;
+            return Err(error);
+        }
+        Ok(())
+    }
+
+    /// Whether a reset applies the seed file. It does not if it leaves the data of an earlier run.
+    fn resets_to_seed_file(&self) -> bool {
+        self.faults.kept_topics().is_none_or(|kept| kept.is_empty())
     }
 
     /// A sentence for each listed fault that has not been applied to any request.
@@ -167,7 +189,7 @@ impl ControlService {
 
     /// The topics that a reset with these fields creates.
     pub(crate) fn topics_after_reset(&self, values: &Values) -> Result<Vec<NewTopic>, Error> {
-        topics::after_reset(values, &self.topics, self.faults.brokers().len())
+        topics::after_reset(values, &self.seed.topics(self.resets_to_seed_file()), self.faults.brokers().len())
     }
 
     /// Empties the cluster, and creates these topics.
@@ -188,6 +210,9 @@ impl ControlService {
             topics::add_others(&mut topics, self.admin.startup_topics_of_others().await?, self.faults.brokers().len());
             let kept = self.faults.kept_topics();
             let created = self.admin.replace_topics(&topics, kept.as_deref()).await?;
+            if self.resets_to_seed_file() {
+                self.seed.write(&self.admin, &self.registry).await?;
+            }
             Ok(json!({"topics": created, "kept": kept.unwrap_or_default(), "warnings": warnings}))
         })
         .await

@@ -11,6 +11,11 @@ pub(crate) fn quote(word: &str) -> String {
     format!("'{}{}'", start.escape_debug(), if start.len() < word.len() { "…" } else { "" })
 }
 
+/// A text that cannot move a terminal's cursor or begin a new line.
+pub(crate) fn printable(text: &str) -> String {
+    text.chars().map(|c| if c.is_control() { char::REPLACEMENT_CHARACTER } else { c }).collect()
+}
+
 /// A value, as the end of "must be …, not …".
 pub(crate) fn describe(value: &Value) -> String {
     match value {
@@ -53,4 +58,38 @@ pub(crate) fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
         (score >= 0.6 || extends(&typed, &folded) || extends(&folded, &typed)).then_some((score, name))
     });
     similar.max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
+}
+
+/// Whether one name looks like a typing mistake for the other. Names that differ only in a number, such as `orders-1`
+/// and `orders-2`, do not.
+pub(crate) fn is_near_miss(one: &str, other: &str) -> bool {
+    let without_digits = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
+    let without_separators = |name: &str| name.replace(['_', '-', '.', ' '], "").to_lowercase();
+    let (a, b) = (without_separators(one), without_separators(other));
+    let allowed = match a.len().min(b.len()) {
+        0..=3 => 0,
+        4..=8 => 1,
+        _ => 2,
+    };
+    without_digits(one) != without_digits(other)
+        && a.len().abs_diff(b.len()) <= allowed
+        && strsim::osa_distance(&a, &b) <= allowed
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_near_miss_is_a_slip_of_the_keyboard_and_not_another_number() {
+        for (one, other) in [("order", "orders"), ("odrers", "orders"), ("user_events", "User-Events"), ("a.b", "a-b")]
+        {
+            assert!(is_near_miss(one, other), "{one} {other}");
+        }
+        for (one, other) in
+            [("orders", "orders"), ("t-1", "t-22"), ("in", "on"), ("orders", "offers"), ("input", "output")]
+        {
+            assert!(!is_near_miss(one, other), "{one} {other}");
+        }
+    }
 }

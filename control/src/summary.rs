@@ -9,6 +9,8 @@ use bellwether_wire::tree::{Part, RequestTree, ResponseTree, Role, Struct};
 use bellwether_wire::{ApiKey, Uuid};
 use bytes::Bytes;
 
+use crate::clock::now_ms;
+
 /// The longest name that Kafka allows for a topic.
 pub(crate) const LONGEST_TOPIC: usize = 249;
 
@@ -76,6 +78,15 @@ pub(crate) struct ConnectionState {
     flags: Arc<[AtomicBool; 3]>,
     /// The port at the client's end.
     pub port: u16,
+    /// When it was opened, in milliseconds since 1970.
+    pub opened_ms: u64,
+}
+
+impl PartialEq for ConnectionState {
+    /// Whether both are the same connection.
+    fn eq(&self, other: &ConnectionState) -> bool {
+        Arc::ptr_eq(&self.flags, &other.flags)
+    }
 }
 
 /// Marks its [`ConnectionState`] as closed when it is dropped.
@@ -84,7 +95,7 @@ pub(crate) struct ConnectionGuard(pub ConnectionState);
 
 impl ConnectionGuard {
     pub(crate) fn of_port(port: u16) -> ConnectionGuard {
-        ConnectionGuard(ConnectionState { port, ..ConnectionState::default() })
+        ConnectionGuard(ConnectionState { port, opened_ms: now_ms(), ..ConnectionState::default() })
     }
 }
 

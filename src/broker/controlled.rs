@@ -1,4 +1,4 @@
-//! Runs nodes for a test: with a control address, a Schema Registry, a verdict, or topics from the start.
+//! Runs nodes for a test: with a control address, a Schema Registry, a verdict, or data from the start.
 
 use std::io::Write as _;
 use std::process::ExitCode;
@@ -6,17 +6,22 @@ use std::time::{Duration, Instant};
 
 use bellwether_broker::StartError;
 use bellwether_broker::launch::Setup;
-use bellwether_control::{ControlService, Local, Recorder, RegistryAddress, Requests, Target, Verdicts};
+use bellwether_control::{ControlService, Local, Recorder, RegistryAddress, Requests, Seed, Target, Verdicts};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
-use super::{Args, found_or_join, shut_down};
+use super::{Args, found_or_join, listeners, shut_down};
+use crate::serve::Ready;
 
 /// The time for the verdict. Together with the shutdown after it, this stays below the ten seconds that container
 /// engines allow.
 const VERDICT_WITHIN: Duration = Duration::from_secs(8);
 
 pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow::Result<ExitCode> {
+    let seed = match &args.seed_file {
+        Some(path) => Seed::read(path, args.topics.clone())?,
+        None => args.topics.clone().into(),
+    };
     let (mut stop, listener) = (args.serve.stop()?, args.serve.listen().await?);
     let registry = crate::serve::listen(args.schema_registry.clone(), "--schema-registry").await?;
     if !found_or_join(&mut setup, &mut stop).await? {
@@ -33,7 +38,7 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
     // A controller has no clients.
     let held = config.broker.then(|| requests.hold_clients());
     let local = Local::start(setup.nodes, config, recorder.clone(), requests.clone()).await?;
-    let service = ControlService::new(local.clone(), requests, verdicts.clone(), args.topics.clone());
+    let service = ControlService::new(local.clone(), requests, verdicts.clone(), seed);
     let serve = async {
         let mut calls = JoinSet::new();
         local.ready().await?;
@@ -50,7 +55,8 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
         let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
         let registry = registry.map(|listener| service.clone().schema_registry(listener, RegistryAddress::WithFaults));
         let (url, registry) = registry.transpose()?.unzip();
-        args.serve.print_ready(&addresses.join(","), listener.as_ref(), url.as_deref(), began)?;
+        let (bootstrap, listeners) = (addresses.join(","), listeners(config, |name| local.addresses_of(name)));
+        args.serve.print_ready(&Ready { bootstrap, listeners, control: listener.as_ref(), registry: url }, began)?;
         if args.from_env {
             crate::environment::announce(config.node_id);
         }

@@ -3,7 +3,7 @@
 use anyhow::{Context as _, bail};
 use bellwether_check::Format;
 use bellwether_control::client::{ADDRESS_VARIABLE, Call, DEFAULT_ADDRESS, Method};
-use bellwether_control::fields::{self, Field, Form, OFFSETS, POINT, RECORDS, REQUESTS, RESET, TOPIC, Type};
+use bellwether_control::fields::{self, Field, Form, OFFSETS, POINT, RECORDS, REQUESTS, RESET, TIMELINE, TOPIC, Type};
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use serde_json::{Value, json};
@@ -52,11 +52,7 @@ pub(super) fn define(command: Command) -> Command {
             "Show what has gone wrong for the clients; needs --verify or the proxy",
             "application",
         ))
-        .subcommand(plain(
-            "timeline",
-            "Show faults, the requests that they applied to, rebalances and commits",
-            "timeline",
-        ))
+        .subcommand(with_fields("", &TIMELINE))
         .subcommand(plain(
             "acls",
             "Show the minimal ACLs for what each principal has done, as options of kafka-acls.sh",
@@ -172,7 +168,7 @@ pub(super) fn call(matches: &ArgMatches) -> anyhow::Result<(Call, Show)> {
         "offsets" => post("/offsets", body(&OFFSETS, given)?, show::done),
         "point" => post("/points", body(&POINT, given)?, show::done),
         "application" => get("/application", show::application),
-        "timeline" => get("/timeline", show::timeline),
+        "timeline" => get(&with_query(&TIMELINE, given), show::timeline),
         "requests" => get(&with_query(&REQUESTS, given), show::requests),
         "state" => get("/state", show::state),
         "verdict" => get("/verdict", show::verdict),

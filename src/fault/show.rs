@@ -166,7 +166,7 @@ pub(super) fn produced(response: &Value) -> Vec<String> {
 }
 
 pub(super) fn timeline(response: &Value) -> Vec<String> {
-    items(&response["timeline"]).map(text).collect()
+    items(&response["report"]).map(text).collect()
 }
 
 pub(super) fn application(response: &Value) -> Vec<String> {
@@ -181,6 +181,7 @@ fn findings(response: &Value) -> Vec<String> {
 pub(super) fn records(response: &Value) -> Vec<String> {
     let rows = items(&response["records"]).map(|record| {
         let [offset, timestamp, marker] = cells(record, ["offset", "timestamp", "marker"]);
+        let marker = if record["aborted"] == true { "(aborted)".into() } else { marker };
         [offset, timestamp, marker, data(&record["key"]), data(&record["value"])]
     });
     table(["offset", "timestamp", "marker", "key", "value"], rows)

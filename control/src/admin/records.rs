@@ -1,6 +1,6 @@
 //! Reads the end of a partition, within a budget of bytes.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -38,6 +38,12 @@ pub(super) struct Log<'a> {
     partition: i32,
     leader: NodeId,
     pub(super) offsets: Range<i64>,
+}
+
+/// A batch in a log.
+pub(super) struct Stored {
+    pub(super) batch: Batch,
+    pub(super) is_aborted: bool,
 }
 
 impl Admin {
@@ -96,7 +102,7 @@ impl Log<'_> {
                 tail.truncated = true;
                 break;
             };
-            end = batches.first().map_or(from, |batch| batch.header.base_offset.min(from));
+            end = batches.first().map_or(from, |first| first.batch.header.base_offset.min(from));
             step = step.saturating_mul(2);
             let decoded = tokio::task::spawn_blocking(move || tail.preceded_by(&batches)).await;
             tail = decoded.map_err(|error| Error::Unavailable(format!("reading the records failed: {error}")))?;
@@ -112,17 +118,17 @@ impl Log<'_> {
     }
 
     /// The batches with these offsets, or `None` if the budget ends first.
-    async fn batches(&self, mut offsets: Range<i64>, budget: &mut usize) -> Result<Option<Vec<Batch>>, Error> {
+    async fn batches(&self, mut offsets: Range<i64>, budget: &mut usize) -> Result<Option<Vec<Stored>>, Error> {
         let mut all = Vec::new();
         while !offsets.is_empty() {
             if *budget == 0 {
                 return Ok(None);
             }
-            let (batches, _) = self.fetch(offsets.start, false).await?;
+            let batches = self.stored(offsets.start).await?;
             let Some(last) = batches.last() else { break };
-            offsets.start = last.header.next_offset();
-            *budget = budget.saturating_sub(batches.iter().map(|batch| batch.bytes.len()).sum());
-            all.extend(batches.into_iter().filter(|batch| batch.header.base_offset < offsets.end));
+            offsets.start = last.batch.header.next_offset();
+            *budget = budget.saturating_sub(batches.iter().map(|stored| stored.batch.bytes.len()).sum());
+            all.extend(batches.into_iter().filter(|stored| stored.batch.header.base_offset < offsets.end));
         }
         Ok(Some(all))
     }
@@ -156,11 +162,31 @@ impl Log<'_> {
         Ok(Some((batches, next)))
     }
 
-    pub(super) async fn fetch(
-        &self,
-        from: i64,
-        read_committed: bool,
-    ) -> Result<(Vec<Batch>, Vec<AbortedTransaction>), Error> {
+    /// Fetches once, and returns all batches: also markers, and those of open and aborted transactions.
+    pub(super) async fn stored(&self, from: i64) -> Result<Vec<Stored>, Error> {
+        let (stable, aborted) = self.fetch(from, true).await?;
+        if !stable.is_empty() {
+            let mut aborted = Aborted::new(&aborted);
+            let mark =
+                |batch: Batch| Stored { is_aborted: aborted.contains(&batch) && !batch.header.is_control(), batch };
+            return Ok(stable.into_iter().map(mark).collect());
+        }
+        // Above the last stable offset, the broker lists no aborted transactions. Only their markers show them.
+        let (mut aborting, mut all) = (BTreeSet::new(), Vec::new());
+        for batch in self.fetch(from, false).await?.0.into_iter().rev() {
+            let (producer, marker) = (batch.header.producer_id, batch::marker(&batch));
+            match marker {
+                Some(marker) if marker.commit => aborting.remove(&producer),
+                Some(_) => aborting.insert(producer),
+                None => false,
+            };
+            all.push(Stored { is_aborted: marker.is_none() && aborting.contains(&producer), batch });
+        }
+        all.reverse();
+        Ok(all)
+    }
+
+    async fn fetch(&self, from: i64, read_committed: bool) -> Result<(Vec<Batch>, Vec<AbortedTransaction>), Error> {
         let wanted = (Addressed::new(self.topic, self.partition), Position::at(from));
         let request = request::fetch(&[wanted], FETCH_BYTES, read_committed);
         let response = self.admin.ask(self.leader, request).await?;
@@ -196,17 +222,17 @@ impl Tail {
         self.records.len() < self.limit && !self.truncated
     }
 
-    fn preceded_by(mut self, batches: &[Batch]) -> Tail {
-        for batch in batches.iter().rev().filter(|batch| batch.header.record_count > 0) {
+    fn preceded_by(mut self, batches: &[Stored]) -> Tail {
+        for stored in batches.iter().rev().filter(|stored| stored.batch.header.record_count > 0) {
             if self.wants_more() {
-                self.truncated = self.prepend(batch).is_none();
+                self.truncated = self.prepend(stored).is_none();
             }
         }
         self
     }
 
     /// Decodes only what is shown: a small batch can hold millions of records or headers.
-    fn prepend(&mut self, batch: &Batch) -> Option<()> {
+    fn prepend(&mut self, stored @ Stored { batch, .. }: &Stored) -> Option<()> {
         let mut rest = batch.bytes.get(HEADER_LEN..)?;
         let plain;
         if batch.header.compression() != 0 {
@@ -221,7 +247,7 @@ impl Tail {
         for nth in 0..count.min(skipped + self.limit) {
             let body = field(&mut rest)??;
             if nth >= skipped {
-                found.push(record(self.partition, batch, body, self.decoder.as_deref(), false)?);
+                found.push(record(self.partition, stored, body, self.decoder.as_deref(), false)?);
             }
         }
         found
@@ -236,7 +262,7 @@ impl Tail {
 /// Reads a record. Unless `is_whole` is set, only the start of each key and value is kept.
 pub(super) fn record(
     partition: i32,
-    batch: &Batch,
+    Stored { batch, is_aborted }: &Stored,
     body: &[u8],
     decoder: Option<&Decoder>,
     is_whole: bool,
@@ -246,8 +272,16 @@ pub(super) fn record(
     let created = header.base_timestamp.wrapping_add(take_i64(&mut body)?);
     let timestamp = if header.is_log_append_time() { header.max_timestamp } else { created };
     let offset = header.base_offset.saturating_add(take_i32(&mut body)?.into());
-    let mut record =
-        RecordView { partition, offset, timestamp, key: None, value: None, headers: Vec::new(), marker: None };
+    let mut record = RecordView {
+        partition,
+        offset,
+        timestamp,
+        key: None,
+        value: None,
+        headers: Vec::new(),
+        marker: None,
+        aborted: *is_aborted,
+    };
     if header.is_control() {
         record.marker = Some(batch::marker(batch).map_or("control", |m| if m.commit { "commit" } else { "abort" }));
         return Some(record);

@@ -5,10 +5,9 @@ use std::ops::Range;
 use std::time::{Duration, Instant};
 
 use bellwether_registry::{Decoder, Registry};
-use bellwether_wire::Batch;
 use bellwether_wire::batch::{HEADER_LEN, decompressed};
 
-use super::records::{BUDGET, field, record};
+use super::records::{BUDGET, Stored, field, record};
 use super::{Admin, RecordView};
 use crate::error::Error;
 
@@ -59,9 +58,9 @@ impl Admin {
             let mut left = log.offsets.start.max(from.unwrap_or(0))..log.offsets.end;
             while !left.is_empty()
                 && search.has_time()
-                && let Ok((batches, _)) = log.fetch(left.start, false).await
+                && let Ok(batches) = log.stored(left.start).await
             {
-                let next = batches.last().map_or(left.end, |batch| batch.header.next_offset());
+                let next = batches.last().map_or(left.end, |last| last.batch.header.next_offset());
                 let (index, offsets) = (partition.partition, left.clone());
                 let read = tokio::task::spawn_blocking(move || {
                     (batches.into_iter().all(|batch| search.read(index, batch, &offsets).is_some()), search)
@@ -87,12 +86,12 @@ impl Search {
     }
 
     /// `None` if the batch is malformed or too large, or if the time is up.
-    fn read(&mut self, partition: i32, batch: Batch, offsets: &Range<i64>) -> Option<()> {
-        let batch = decompressed(batch, BUDGET).ok()?;
-        let mut rest = batch.bytes.get(HEADER_LEN..)?;
-        for _ in 0..batch.header.record_count {
+    fn read(&mut self, partition: i32, stored: Stored, offsets: &Range<i64>) -> Option<()> {
+        let stored = Stored { batch: decompressed(stored.batch, BUDGET).ok()?, ..stored };
+        let mut rest = stored.batch.bytes.get(HEADER_LEN..)?;
+        for _ in 0..stored.batch.header.record_count {
             let body = field(&mut rest)?.filter(|_| self.has_time())?;
-            let view = |is_whole| record(partition, &batch, body, Some(&self.decoder), is_whole);
+            let view = |is_whole| record(partition, &stored, body, Some(&self.decoder), is_whole);
             let whole = view(true)?;
             if whole.marker.is_some() || !offsets.contains(&whole.offset) {
                 continue;

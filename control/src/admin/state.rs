@@ -10,7 +10,8 @@ use futures_util::future::join_all;
 
 use super::groups::OFFSETS_TOPIC;
 use super::metadata::ClusterMetadata;
-use super::{Admin, BrokerView, GroupView, PartitionView, State, TopicView};
+use super::shares::SHARE;
+use super::{Admin, BrokerView, GroupView, OffsetView, PartitionView, State, TopicView};
 
 /// A number for each partition, by topic.
 pub(crate) type Numbers = BTreeMap<String, BTreeMap<i32, i64>>;
@@ -37,6 +38,9 @@ impl Admin {
             self.measure(&metadata, &mut topics, &[Measure::LogStart, Measure::HighWatermark, Measure::Size]);
         let ((), mut groups) = tokio::join!(measured, self.groups(&metadata));
         for group in &mut groups {
+            if group.protocol != SHARE {
+                add_unread_partitions(&mut group.offsets, &topics);
+            }
             for offset in group.offsets.iter_mut().filter(|offset| offset.lag.is_none()) {
                 let topic = topics.binary_search_by(|t| t.name.cmp(&offset.topic)).ok().and_then(|at| topics.get(at));
                 offset.lag = topic.and_then(|t| t.partitions.get(offset.partition as usize)?.lag(offset.committed));
@@ -112,6 +116,26 @@ impl Admin {
         }
         numbers
     }
+}
+
+/// Adds the other partitions of a group's topics, which it has yet to read although it has no offsets in them.
+fn add_unread_partitions(offsets: &mut Vec<OffsetView>, topics: &[TopicView]) {
+    let mut unread = Vec::new();
+    for known in offsets.chunk_by(|a, b| a.topic == b.topic) {
+        let topic =
+            known.first().and_then(|first| topics.get(topics.binary_search_by(|t| t.name.cmp(&first.topic)).ok()?));
+        let Some(TopicView { name, partitions, .. }) = topic else { continue };
+        let others =
+            partitions.iter().filter(|p| known.binary_search_by_key(&p.partition, |own| own.partition).is_err());
+        unread.extend(others.map(|p| OffsetView {
+            topic: name.clone(),
+            partition: p.partition,
+            committed: None,
+            lag: None,
+        }));
+    }
+    offsets.extend(unread);
+    offsets.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
 }
 
 /// A consumer's ListOffsets request for the partitions that a node leads.

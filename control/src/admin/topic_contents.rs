@@ -27,6 +27,15 @@ const TOPIC: i8 = 2;
 /// `ConfigSource.TOPIC_CONFIG`: the setting was given to the topic, and is not a default.
 const OWN_SETTING: i8 = 1;
 
+/// Some records of each partition of a topic.
+pub(crate) struct Window {
+    pub records: Vec<RecordView>,
+    /// Whether partitions or records are left out, because there are too many.
+    pub is_partial: bool,
+    /// The partitions without a leader that responds.
+    pub unreadable: Vec<i32>,
+}
+
 impl Admin {
     pub(super) async fn measured(&self, topic: &str) -> Result<Vec<PartitionView>, Error> {
         topics::check_name(topic)?;
@@ -37,11 +46,12 @@ impl Admin {
         Ok(partitions)
     }
 
-    /// All records that a consumer with `read_committed` gets, by partition and offset, once there are at least `count`.
+    /// The records that a consumer with `read_committed` gets and that match, by partition and offset, once there are at
+    /// least `count`.
     pub(crate) async fn committed_records(
         &self,
         topic: &str,
-        count: usize,
+        (count, matches): (usize, &(dyn Fn(&RecordView) -> bool + Sync)),
         limit: Duration,
         registry: Option<&Registry>,
     ) -> Result<Vec<RecordView>, Error> {
@@ -52,7 +62,14 @@ impl Admin {
             for partition in &partitions {
                 self.read_whole(topic, partition, decoder.as_deref(), &mut all, &mut read).await?;
             }
-            require(all.len() >= count, || format!("topic {topic:?} has {} of {count} records", all.len()))?;
+            let total = all.len();
+            all.retain(matches);
+            require(all.len() >= count, || match total - all.len() {
+                0 => format!("topic {topic:?} has {total} of {count} records"),
+                others => {
+                    format!("topic {topic:?} has {} of {count} records that match, and {others} that do not", all.len())
+                }
+            })?;
             Ok(all)
         })
         .await
@@ -103,6 +120,7 @@ impl Admin {
                         value,
                         headers,
                         marker: None,
+                        aborted: false,
                     });
                     *read += FRAME;
                     if *read > BUDGET {
@@ -117,30 +135,32 @@ impl Admin {
         Ok(())
     }
 
-    /// The last records of each partition, or the records from an offset on. The flag is true if partitions or records
-    /// are left out.
-    pub(crate) async fn window(
-        &self,
-        topic: &str,
-        from: Option<i64>,
-        registry: &Registry,
-    ) -> Result<(Vec<RecordView>, bool), Error> {
+    /// The last records of each partition, or the records from an offset on.
+    pub(crate) async fn window(&self, topic: &str, from: Option<i64>, registry: &Registry) -> Result<Window, Error> {
         let (partitions, decoder) = (self.measured(topic).await?, decoder_of(Some(registry)).await);
         let filled = || partitions.iter().filter(|p| p.high_watermark > p.log_start.max(from));
-        let (mut all, mut is_partial) = (Vec::new(), filled().count() > WINDOW_PARTITIONS);
+        let (mut records, mut is_partial) = (Vec::new(), filled().count() > WINDOW_PARTITIONS);
+        let mut unreadable =
+            Vec::from_iter(partitions.iter().filter(|p| self.log(topic, p).is_err()).map(|p| p.partition));
         let each = (5 * MAX_RECORDS / filled().count().clamp(1, WINDOW_PARTITIONS)).min(MAX_RECORDS);
         for partition in filled().take(WINDOW_PARTITIONS) {
-            let mut log = self.log(topic, partition)?;
+            let Ok(mut log) = self.log(topic, partition) else { continue };
             log.offsets.start = log.offsets.start.max(from.unwrap_or(0));
             is_partial |= log.offsets.end - log.offsets.start > each as i64;
             if from.is_some() {
                 log.offsets.end = log.offsets.end.min(log.offsets.start + each as i64);
             }
-            let read = log.last(each, decoder.clone()).await?;
-            is_partial |= read.truncated;
-            all.extend(read.records);
+            match log.last(each, decoder.clone()).await {
+                Ok(read) => {
+                    is_partial |= read.truncated;
+                    records.extend(read.records);
+                }
+                Err(Error::Unavailable(_)) => unreadable.push(partition.partition),
+                Err(error) => return Err(error),
+            }
         }
-        Ok((all, is_partial))
+        unreadable.sort_unstable();
+        Ok(Window { records, is_partial, unreadable })
     }
 
     /// The name and value of each setting of a topic, and whether it is set on the topic itself. Such settings come

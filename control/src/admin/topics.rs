@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
 
+use bellwether_client::request;
+use bellwether_core::{TOPIC_CONFIGS, TopicConfig};
 use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
 use bellwether_wire::messages::{CreateTopicsRequest, DeleteTopicsRequest};
 use bellwether_wire::{LONGEST_STRING, ResponseError};
@@ -10,6 +12,7 @@ use tokio::time::Instant;
 
 use super::{Admin, SLOW, STEP, TopicView, retry, succeeded, text};
 use crate::error::Error;
+use crate::spelling::{quote, unknown};
 
 /// The most partitions that a controller creates at once.
 const MAX_PARTITIONS: i32 = 10_000;
@@ -56,6 +59,13 @@ impl NewTopic {
             return Ok(());
         };
         Err(Error::Invalid(why))
+    }
+
+    /// Checks the name and the value of a topic configuration.
+    pub(crate) fn check_config(name: &str, value: &str) -> Result<(), Error> {
+        let misspelt = || unknown("topic configuration", name, TOPIC_CONFIGS.iter().map(|config| config.name));
+        let config = TopicConfig::named(name).ok_or_else(misspelt).map_err(Error::Invalid)?;
+        config.kind.check(value).map_err(|why| Error::Invalid(format!("{name} cannot be {}: {why}", quote(value))))
     }
 
     fn creatable(&self, nodes: usize) -> CreatableTopic {
@@ -172,6 +182,12 @@ impl Admin {
             Ok(existing)
         })
         .await
+    }
+
+    /// Whether the cluster has any topic, even an internal one.
+    pub(crate) async fn has_topics(&self) -> Result<bool, Error> {
+        retry(STEP, || async { Ok(!self.ask(self.any_node().await?, request::all_topics()).await?.topics.is_empty()) })
+            .await
     }
 
     async fn check_absent(&self, names: &[&str]) -> Result<(), Error> {

@@ -82,7 +82,8 @@ pub struct GroupView {
     pub coordinator: NodeId,
     /// Its members, sorted by id.
     pub members: Vec<MemberView>,
-    /// The partitions that are assigned or have a committed offset, sorted.
+    /// All partitions of the topics in which it has an assignment or a committed offset, sorted. For a share group, only
+    /// the partitions that have one.
     pub offsets: Vec<OffsetView>,
     /// The sum of the lags that are known.
     pub lag: i64,
@@ -160,6 +161,9 @@ pub struct RecordView {
     pub headers: Vec<HeaderView>,
     /// For a marker: `commit`, `abort`, or `control` if it is neither.
     pub marker: Option<&'static str>,
+    /// Whether its transaction was aborted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub aborted: bool,
 }
 
 /// A header of a record.
@@ -204,5 +208,19 @@ impl Data {
     /// What its schema has decoded.
     pub(crate) fn json(&self) -> Option<&str> {
         self.decoded.as_ref()?.text.as_deref()
+    }
+
+    /// Whether it is exactly this text, or its schema decodes it to this JSON or this string.
+    pub(crate) fn is(&self, text: &str) -> bool {
+        let is_string = |json| serde_json::from_str::<String>(json).is_ok_and(|string| string == text);
+        let own = if self.binary { &hex::encode(text) } else { text };
+        self.text == own || self.json().is_some_and(|json| json == text || is_string(json))
+    }
+
+    /// Whether its bytes or its decoded JSON contain this text.
+    pub(crate) fn contains(&self, text: &str) -> bool {
+        let in_binary = || hex::decode(&self.text).is_ok_and(|bytes| String::from_utf8_lossy(&bytes).contains(text));
+        self.json().is_some_and(|json| json.contains(text))
+            || if self.binary { in_binary() } else { self.text.contains(text) }
     }
 }

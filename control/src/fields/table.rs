@@ -323,6 +323,8 @@ pub static RECORDS: Form = form(
             optional("limit", Number(1, MAX_RECORDS as u64), "Number of records [default: 20]"),
             optional("all", Flag, "Every record that a consumer with read_committed gets, whole, from all partitions"),
             optional("count", INDEX, "Wait until there are at least this many records [default: 0]"),
+            optional("key", Text, "Only the records with exactly this key"),
+            optional("contains", Text, "Only the records whose value, or its decoded JSON, contains this text"),
         ],
         TIMEOUT,
     ],
@@ -356,6 +358,14 @@ pub static REQUESTS: Form = form(
     "Show the latest requests of clients",
     "--after 120",
     &[&[optional("after", Number(0, u64::MAX), "Only requests with a higher sequence number")]],
+);
+
+/// `GET /timeline`.
+pub static TIMELINE: Form = form(
+    "timeline",
+    "Show the report for a failed test: its likely cause, topics, groups, refusals and the time line",
+    "--since-ms 1767225600000",
+    &[&[optional("since_ms", Number(0, u64::MAX), "When the test began, in ms since 1970 [default: the last reset]")]],
 );
 
 /// The most partitions that a controller creates at once.

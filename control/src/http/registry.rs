@@ -18,7 +18,7 @@ use super::server::{self, Api, HangUp};
 use crate::requests::RegistryRequest;
 use crate::service::ControlService;
 
-const API: Api = Api { max_body: MAX_BODY, failure };
+const API: Api = Api { max_body: |_| MAX_BODY, failure };
 
 #[derive(Clone)]
 enum Backend {

@@ -59,12 +59,14 @@ pub(super) struct HangUp;
 
 /// What the server must know of the API that it serves.
 pub(super) struct Api {
-    pub max_body: usize,
+    /// The most bytes in the body of a request with this path.
+    pub max_body: fn(&str) -> usize,
     /// Writes a refusal in the API's format for errors.
     pub failure: fn(StatusCode, &str) -> Response,
 }
 
-pub(super) const CONTROL: Api = Api { max_body: 256 * 1024, failure };
+pub(super) const CONTROL: Api =
+    Api { max_body: |path| if path == "/records" { 256 << 20 } else { 256 << 10 }, failure };
 
 struct Server {
     api: Api,
@@ -155,15 +157,15 @@ impl Server {
             ));
         }
         let (head, mut body) = request.into_parts();
-        let mut read = Vec::new();
-        while body.size_hint().lower().saturating_add(read.len() as u64) <= self.api.max_body as u64 {
+        let (mut read, max_body) = (Vec::new(), (self.api.max_body)(head.uri.path()));
+        while body.size_hint().lower().saturating_add(read.len() as u64) <= max_body as u64 {
             match poll_fn(|context| std::pin::Pin::new(&mut body).poll_frame(context)).await {
                 Some(Ok(frame)) => read.extend_from_slice(frame.data_ref().unwrap_or(&Bytes::new())),
                 Some(Err(_)) => return Err((StatusCode::BAD_REQUEST, "the body is cut short or badly chunked".into())),
                 None => return Ok(Request::from_parts(head, read.into())),
             }
         }
-        Err((StatusCode::PAYLOAD_TOO_LARGE, format!("the body is larger than {} KiB", self.api.max_body / 1024)))
+        Err((StatusCode::PAYLOAD_TOO_LARGE, format!("the body is larger than {} KiB", max_body / 1024)))
     }
 }
 

@@ -9,7 +9,6 @@ use super::location::Location;
 use super::parts::{Table, Tone, badge, fault_button, heading, known, link, name, number};
 use super::topics::{partition_link, topic_link};
 use crate::admin::{GroupView, MemberView, OffsetView, State};
-use crate::error::Error;
 
 pub fn table(location: &Location, state: &State) -> Markup {
     let table = Table {
@@ -32,9 +31,8 @@ pub fn table(location: &Location, state: &State) -> Markup {
     table.filter(location, &state.groups, |group| format!("{} {}", group.id, group.state), row)
 }
 
-pub fn view(location: &Location, state: &State, id: &str) -> Result<Markup, Error> {
-    let group = state.groups.iter().find(|group| group.id == id);
-    let group = group.ok_or_else(|| Error::NotFound(format!("no coordinator reports a group '{id}'")))?;
+pub fn view(location: &Location, state: &State, group: &GroupView) -> Markup {
+    let id = &group.id;
     let facts = [
         ("State", status(group)),
         ("Protocol", group.protocol.render()),
@@ -62,12 +60,12 @@ pub fn view(location: &Location, state: &State, id: &str) -> Result<Markup, Erro
         empty: "This group has no assigned partitions and no committed offsets.",
     };
     let topics: BTreeSet<&str> = group.offsets.iter().map(|offset| offset.topic.as_str()).collect();
-    Ok(html! {
+    html! {
         (heading(html! { span.muted { "Group " } (name(id)) }, buttons, &facts))
         (members.show(location, &group.members, |member| member_row(id, member)))
         (offsets.filter(location, &group.offsets, |o| format!("{} {}", o.topic, o.partition), offset_row))
         @if !topics.is_empty() { (reset_form(group, &topics)) }
-    })
+    }
 }
 
 fn reset_form(group: &GroupView, topics: &BTreeSet<&str>) -> Markup {

@@ -17,8 +17,8 @@ pub enum View<'a> {
     Broker(NodeId),
     Topic(&'a str),
     Partition(&'a str, i32),
-    /// The records of all partitions, from an offset on or at their ends.
-    Records(&'a str, Option<i64>),
+    /// The records of all partitions.
+    Records(&'a str),
     Group(&'a str),
     Requests,
     Verdict,
@@ -49,8 +49,7 @@ impl Location {
 
     pub fn view(&self) -> Result<View<'_>, Error> {
         if let (Some(topic), Some("records")) = (self.get("topic"), self.get("view")) {
-            // The page refreshes while the user types the offset, so text that is not a number is ignored.
-            return Ok(View::Records(topic, self.get("from").and_then(|from| from.trim().parse().ok())));
+            return Ok(View::Records(topic));
         }
         if let Some(topic) = self.get("topic") {
             return Ok(self.number("partition")?.map_or(View::Topic(topic), |number| View::Partition(topic, number)));

@@ -1,12 +1,14 @@
 //! The records of a partition or a topic, and the form that writes one.
 
+use std::collections::BTreeMap;
+
 use maud::{Markup, html};
 use serde_json::Value;
 
 use super::location::Location;
-use super::parts::{NO_MATCH, Table, Tone, badge, heading, matcher, name, number, split, time, visible};
+use super::parts::{NO_MATCH, Table, Tone, badge, heading, list, matcher, name, number, split, time, visible};
 use super::topics::topic_link;
-use crate::admin::{Coverage, Data, RecordView, Records, SEARCH_TIME};
+use crate::admin::{Coverage, Data, RecordView, Records, SEARCH_TIME, Window};
 use crate::error::Error;
 use crate::service::ControlService;
 
@@ -14,6 +16,8 @@ use crate::service::ControlService;
 pub const LIMIT: usize = 50;
 /// Number of characters shown of a key or value before it is expanded.
 const PREVIEW_CHARS: usize = 160;
+/// The kinds of faults that disturb the requests of clients.
+const ON_REQUESTS: [&str; 5] = ["error", "delay", "throttle", "drop", "hang"];
 
 pub fn view(location: &Location, mut log: Records) -> Markup {
     log.records.reverse();
@@ -32,46 +36,100 @@ pub fn view(location: &Location, mut log: Records) -> Markup {
 }
 
 /// The records of all partitions: the newest first, or in order after a seek.
-pub async fn of_topic(
-    service: &ControlService,
-    location: &Location,
-    topic: &str,
-    from: Option<i64>,
-) -> Result<Markup, Error> {
+pub async fn of_topic(service: &ControlService, location: &Location, topic: &str) -> Result<Markup, Error> {
     let mut table = Table {
         title: "Records",
         columns: &["#Partition", "#Offset", "Time", "Key", "Value", "Headers"],
         empty: "No records to show. Write one below.",
     };
-    let (mut records, note) = if table.typed(location).trim().is_empty() {
-        let (records, is_partial) = service.admin.window(topic, from, &service.registry).await?;
-        let text = "The topic has more records than are shown. Enter an offset or a filter to see others.";
-        (records, html! { @if is_partial { p.note.warn data-key="partial" { (text) } } })
+    let [typed_from, key] = ["from", "key"].map(|name| location.get(name).unwrap_or(""));
+    // The page shows offsets with their thousands separated, so users copy them like that.
+    let from = typed_from.replace([',', ' ', '_'], "").parse::<i64>().ok().filter(|from| *from >= 0);
+    let (mut records, note) = if table.typed(location).trim().is_empty() && key.is_empty() {
+        let window = service.admin.window(topic, from, &service.registry).await?;
+        if !window.unreadable.is_empty() {
+            table.empty = "No records can be shown now.";
+        } else if from.is_some() {
+            table.empty = "No partition has records from this offset on.";
+        }
+        let note = left_out(&window);
+        (window.records, note)
     } else {
         table.empty = NO_MATCH;
-        let matches = matcher(table.typed(location));
-        let filter = Box::new(move |record: &RecordView| matches(&searchable(record)));
+        let (matches, key) = (matcher(table.typed(location)), key.to_owned());
+        let has_key = move |record: &RecordView| key.is_empty() || record.key.as_ref().is_some_and(|own| own.is(&key));
+        let filter = Box::new(move |record: &RecordView| has_key(record) && matches(&searchable(record)));
         let (records, coverage) = service.admin.search(topic, from, &service.registry, filter).await?;
         let note = covered(&coverage, from, records.len());
         (records, note)
     };
-    records.sort_by_key(|record| (record.timestamp, record.offset));
+    merge_by_time(&mut records);
     if from.is_none() {
         records.reverse();
     }
-    let from = location.get("from").unwrap_or("");
-    let seek = html! {
+    let tools = html! {
         form {
-            input type="search" name="from" value=(from) placeholder="From offset" aria-label="From offset"
+            input type="search" name="key" value=(key) placeholder="Exact key" aria-label="Exact key"
+                autocomplete="off" data-pager="records-page";
+        }
+        form {
+            input type="search" name="from" value=(typed_from) placeholder="From offset" aria-label="From offset"
                 inputmode="numeric" autocomplete="off" data-pager="records-page";
         }
     };
     Ok(html! {
-        (heading(html! { (topic_link(topic)) span.muted { " / " } "Records" }, seek, &[]))
+        (heading(html! { (topic_link(topic)) span.muted { " / " } "Records" }, tools, &[]))
+        @if from.is_none() && !typed_from.trim().is_empty() {
+            p.note.warn data-key="from" { (name(typed_from)) " is not an offset, so the newest records are shown." }
+        }
         (note)
         (table.filtered(location, &Vec::from_iter(&records), |record| cells(record, true)))
+        (write_form(topic, &service.faults.all()))
+    })
+}
+
+/// Sorts by time, but keeps each partition in the order of its offsets. Timestamps may go backwards within a partition.
+fn merge_by_time(records: &mut Vec<RecordView>) {
+    records.sort_by_key(|record| (record.partition, record.offset));
+    let mut latest = BTreeMap::new();
+    let mut timed = Vec::from_iter(records.drain(..).map(|record| {
+        let time = latest.entry(record.partition).or_insert(record.timestamp);
+        *time = record.timestamp.max(*time);
+        (*time, record)
+    }));
+    timed.sort_by_key(|(time, record)| (*time, record.offset));
+    records.extend(timed.into_iter().map(|(_, record)| record));
+}
+
+fn left_out(window: &Window) -> Markup {
+    html! {
+        @if !window.unreadable.is_empty() {
+            p.note.warn data-key="unreadable" {
+                "The records of these partitions are missing, because no leader responds: " (name(&list(&window.unreadable))) "."
+            }
+        }
+        @if window.is_partial {
+            p.note.warn data-key="partial" {
+                "The topic has more records than are shown. Enter an offset or a filter to see others."
+            }
+        }
+    }
+}
+
+fn write_form(topic: &str, faults: &[Value]) -> Markup {
+    let may_apply = |fault: &Value| {
+        let text = |field| fault.get(field).and_then(Value::as_str);
+        let is_on_requests = text("kind").is_some_and(|kind| ON_REQUESTS.contains(&kind));
+        fault.get("active") == Some(&Value::Bool(true))
+            && is_on_requests
+            && text("api").is_none_or(|api| api == "Produce")
+    };
+    html! {
         section data-key="write" {
             header.row { h2 { "Write a record" } }
+            @if faults.iter().any(may_apply) {
+                p.note.warn data-key="bypass" { "Faults on requests apply only to clients. A record from this form bypasses them." }
+            }
             form.fields.padded autocomplete="off" autocapitalize="off" spellcheck="false" {
                 input type="hidden" name="topic" value=(topic);
                 label { "Key" input name="key" placeholder="null"; }
@@ -80,7 +138,7 @@ pub async fn of_topic(
                 button.primary.wide data-call="POST /records" data-done="Wrote the record." { "Write" }
             }
         }
-    })
+    }
 }
 
 /// Says what a search has covered.
@@ -127,7 +185,7 @@ fn cells(record: &RecordView, with_partition: bool) -> Markup {
                 td colspan="3" { (badge(Tone::Plain, format!("{marker} marker"))) }
             } @else {
                 td.text { (data(record.key.as_ref())) }
-                td.text.long { (data(record.value.as_ref())) }
+                td.text.long { @if record.aborted { (badge(Tone::Bad, "aborted")) } (data(record.value.as_ref())) }
                 td.text { @for header in &record.headers {
                     div { span.muted { (name(&header.key)) ": " } (data(header.value.as_ref())) }
                 } }

@@ -16,7 +16,9 @@ pub fn view(location: &Location, verdict: &Value) -> Markup {
         ([], _) => badge(Tone::Warn, "incomplete"),
         _ => badge(Tone::Bad, "guarantees violated"),
     };
-    let facts = [("Result", result), ("Events checked", known(verdict.get("events").map(number)))];
+    let mut facts = vec![("Result", result), ("Events checked", known(verdict.get("events").map(number)))];
+    let lost: u64 = items("lost").iter().filter_map(|loss| loss.get("records")?.as_u64()).sum();
+    facts.extend((lost > 0).then(|| ("Lost records", number(lost))));
     let broken = Table { title: "Violations", columns: &["Guarantee", "What happened"], empty: "None was found." };
     let never_made = Table {
         title: "Not guaranteed",
@@ -47,7 +49,7 @@ pub fn of_application(location: &Location, verdict: &Value, why: &Error) -> Mark
 }
 
 fn losses(location: &Location, lost: &[Value]) -> Markup {
-    let table = Table { title: "Lost records", columns: &["Topic", "#Partition", "#Records", "#Acks"], empty: "" };
+    let table = Table { title: "Losses", columns: &["Topic", "#Partition", "#Records", "#Acks"], empty: "" };
     table.show(location, lost, |loss| {
         html! {
             tr {

@@ -222,7 +222,7 @@ impl InFlight {
         }
         self.record.entry.outcome = if response.is_some() { Outcome::Answered } else { Outcome::OneWay };
         if let Some(response) = &response {
-            self.record.responded(exchange.api, &self.parts, response);
+            self.record.responded(&self.request, &self.parts, response);
         }
         reply
     }

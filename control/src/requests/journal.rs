@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use bellwether_trace::NodeId;
 
 use super::timeline::Timeline;
+use crate::activity::Activity;
 
 /// Number of requests in the log.
 const LOGGED: usize = 1000;
@@ -134,6 +135,7 @@ pub(super) struct Journal {
     pub(super) older_with_fault: VecDeque<LoggedRequest>,
     pub(super) log: VecDeque<LoggedRequest>,
     pub(super) timeline: Timeline,
+    pub(super) activity: Activity,
     pub(super) counters: Counters,
     /// The number of resets. A request that began before a reset is not recorded after it.
     pub(super) resets: u64,
@@ -168,7 +170,12 @@ impl Journal {
     }
 
     pub(super) fn reset(&mut self) {
-        *self = Journal { last: self.last, resets: self.resets + 1, ..Journal::default() };
+        *self = Journal {
+            last: self.last,
+            resets: self.resets + 1,
+            activity: Activity::after_reset(),
+            ..Journal::default()
+        };
     }
 }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_broker::{Need, Watcher};
+use bellwether_broker::Need;
 use bellwether_core::{Operation, ResourceKind};
 use parking_lot::Mutex;
 use serde::Serialize;
@@ -33,9 +33,9 @@ pub(crate) enum Withdrawn {
 #[derive(Serialize)]
 pub(crate) struct NeededAcl {
     pub(crate) principal: String,
-    resource_type: ResourceKind,
-    name: String,
-    operation: Operation,
+    pub(crate) resource_type: ResourceKind,
+    pub(crate) name: String,
+    pub(crate) operation: Operation,
     /// The API of the last request that was denied, or else of the first request that needed the ACL.
     pub(crate) api: String,
     /// How often it was denied.
@@ -134,8 +134,9 @@ impl State {
     }
 }
 
-impl Watcher for Permissions {
-    fn decide(&self, need: &Need<'_>, is_allowed: bool) -> bool {
+impl Permissions {
+    /// Returns whether a permission is granted, given whether the node would grant it.
+    pub(super) fn decide(&self, need: &Need<'_>, is_allowed: bool) -> bool {
         let mut state = self.0.lock();
         let fault = state.fault(need.principal.strip_prefix("User:").unwrap_or(need.principal), |what| match what {
             Withdrawn::Permission(resource, operation) => {
@@ -154,7 +155,7 @@ impl Watcher for Permissions {
         is_allowed
     }
 
-    fn has_expired(&self, user: &str) -> bool {
+    pub(super) fn has_expired(&self, user: &str) -> bool {
         self.0.lock().fault(user, |what| matches!(what, Withdrawn::Credential)).inspect(|armed| armed.count()).is_some()
     }
 }

@@ -12,7 +12,7 @@ use bytes::Bytes;
 
 use super::Requests;
 use super::journal::{LISTED, LoggedPartition, LoggedRequest, Outcome, TopicCounters, shortened};
-use super::timeline::now_ms;
+use crate::clock::now_ms;
 use crate::names::{api_name, error_name};
 use crate::summary::{ConnectionState, PartitionSummary, RequestSummary, key_in, names_by_id};
 
@@ -63,8 +63,14 @@ impl Record {
             swept: None,
             outcome: Outcome::Closed,
         };
-        let resets = requests.journal.lock().resets;
         let summary = RequestSummary::of(request, parts, connection_state);
+        let resets = {
+            let mut journal = requests.journal.lock();
+            if let Some(start) = journal.activity.begin(&summary, &request.body, entry.time_ms) {
+                journal.timeline.start(&entry.client_id, &start);
+            }
+            journal.resets
+        };
         requests.observer.begin(&summary);
         Record { entry, summary, traffic: Vec::new(), requests, began: Instant::now(), resets }
     }
@@ -108,11 +114,17 @@ impl Record {
     }
 
     /// Notes the response that the client gets.
-    pub(super) fn responded(&mut self, api: ApiKey, parts: &[Part], response: &ResponseTree) {
+    pub(super) fn responded(&mut self, request: &RequestTree, parts: &[Part], response: &ResponseTree) {
         self.summary.responded(response);
+        let mut journal = self.requests.journal.lock();
+        if journal.resets == self.resets {
+            let topic_name = |id| self.requests.topics.lock().name(id);
+            journal.activity.responded(&self.summary, (&request.body, &response.body), &topic_name, self.entry.fault);
+        }
+        drop(journal);
         self.entry.errors =
             self.summary.reported_errors.iter().flatten().copied().take(LISTED).map(error_name).collect();
-        if matches!(api, ApiKey::Fetch | ApiKey::ShareFetch) {
+        if matches!(self.summary.api, ApiKey::Fetch | ApiKey::ShareFetch) {
             let names = names_by_id(parts);
             for topic in response.body.structs("responses") {
                 let records = topic.structs("partitions").flat_map(|partition| partition.bytes("records"));
@@ -148,6 +160,9 @@ impl Drop for Record {
         };
         let mut journal = self.requests.journal.lock();
         if journal.resets == self.resets {
+            if let Some(start) = journal.activity.end(&self.summary) {
+                journal.timeline.start(&entry.client_id, &start);
+            }
             journal.timeline.request(&entry, &self.summary);
             journal.record(entry, take(&mut self.traffic));
             self.requests.observer.end(&self.summary);

@@ -5,9 +5,11 @@ use std::sync::Arc;
 use bellwether_env::task::Boxed;
 use bellwether_registry::Response;
 use percent_encoding::percent_decode_str;
+use serde_json::Value;
 use tokio::time::Instant;
 
 use super::armed::Claim;
+use super::journal::shortened;
 use super::{Action, Armed, RequestFault, Requests, When};
 use crate::spelling::quote;
 
@@ -54,6 +56,11 @@ impl RegistryRequest {
         let subject = in_path.cloned().or(in_query.map(|(_, subject)| subject.into_owned()));
         RegistryRequest { method: method.to_owned(), path, subject }
     }
+
+    /// The method and the path.
+    fn line(&self) -> String {
+        format!("{} /{}", self.method, self.path.join("/"))
+    }
 }
 
 impl RegistryFault {
@@ -87,13 +94,35 @@ impl Requests {
         let mut failure = self.apply_to_registry(request, &mut claims, When::Before).await.or(swept(When::Before));
         let mut response = None;
         if failure.is_none() {
-            response = Some(respond.await);
+            response = Some(respond.await).inspect(|response| self.note_registry_response(request, response));
             failure = self.apply_to_registry(request, &mut claims, When::After).await.or(swept(When::After));
         }
         match failure {
             None => response,
             Some(RegistryFailure::Error(code)) => Some(Response::error(code, "Bellwether injected this error")),
             Some(RegistryFailure::Drop) => None,
+        }
+    }
+
+    fn note_registry_response(&self, request: &RegistryRequest, response: &Response) {
+        // Clients ask for a subject's own settings although it seldom has any.
+        if response.status == 404 && request.path.first().is_some_and(|first| first == "config" || first == "mode") {
+            return;
+        }
+        let error = (response.status >= 400).then(|| serde_json::from_str::<Value>(&response.body).unwrap_or_default());
+        let message = error.as_ref().map(|error| error.get("message").and_then(Value::as_str).unwrap_or_default());
+        let (line, mut journal) = (request.line(), self.journal.lock());
+        journal.activity.refusals.of_registry(
+            &line,
+            request.subject.as_deref(),
+            message.map(|why| (response.status, why)),
+        );
+        if error.is_some() {
+            journal.timeline.event(format!(
+                "the Schema Registry refuses {} with {}",
+                shortened(&line),
+                response.status
+            ));
         }
     }
 
@@ -119,8 +148,7 @@ impl Requests {
     ) -> Option<RegistryFailure> {
         for (claim, code) in claims {
             if claim.armed.fault.action.when() == when && claim.apply() {
-                let line = format!("{} /{}", request.method, request.path.join("/"));
-                self.note(format!("the Schema Registry gets {} (fault {})", quote(&line), claim.armed.id));
+                self.note(format!("the Schema Registry gets {} (fault {})", quote(&request.line()), claim.armed.id));
                 match claim.armed.fault.action {
                     Action::Delay(time, _) => claim.armed.hold(Instant::now() + time).await,
                     Action::Error(..) => return Some(RegistryFailure::Error(*code)),

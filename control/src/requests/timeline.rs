@@ -1,15 +1,18 @@
-//! What a failed test shows: faults, the requests that they applied to, errors, rebalances and commits, in their order.
+//! Faults, the requests that they applied to, errors, first writes and reads, rebalances and commits, in their order.
 
 use std::collections::VecDeque;
-use std::time::SystemTime;
 
 use bellwether_wire::ApiKey;
 
 use super::{LoggedRequest, Outcome};
+use crate::clock::now_ms;
+use crate::spelling::printable;
 use crate::summary::RequestSummary;
 
 /// The most lines that are kept. Lines about faults are the last to be dropped.
 const LINES: usize = 100;
+/// The characters that are kept of a list of partitions.
+const LONGEST_START: usize = 200;
 /// Errors that belong to the normal start of a client.
 const ROUTINE: [&str; 1] = ["MEMBER_ID_REQUIRED"];
 
@@ -30,14 +33,25 @@ struct Line {
     times: u64,
 }
 
-pub(super) fn now_ms() -> u64 {
-    SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64
+fn client(id: &str) -> &str {
+    if id.is_empty() { "a client" } else { id }
 }
 
 impl Timeline {
     /// Adds a fault, or anything else that no client did.
     pub(super) fn note(&mut self, text: String) {
         self.push(Line { time_ms: now_ms(), text, is_fault: true, subject: None, times: 1 });
+    }
+
+    /// Adds what the broker did to a client, and what no request shows.
+    pub(super) fn event(&mut self, text: String) {
+        self.push(Line { time_ms: now_ms(), subject: Some(text.clone()), text, is_fault: false, times: 1 });
+    }
+
+    /// Adds that a client begins to write or to read.
+    pub(super) fn start(&mut self, client_id: &str, what: &str) {
+        let rest = if what.len() > LONGEST_START { " …" } else { "" };
+        self.event(format!("{} {what:.LONGEST_START$}{rest}", client(client_id)));
     }
 
     /// Adds a request, if it is worth a line.
@@ -67,7 +81,7 @@ impl Timeline {
             _ if result.is_some() || request.has_fault() => "",
             _ => return,
         };
-        let client = if request.client_id.is_empty() { "a client" } else { &request.client_id };
+        let client = client(&request.client_id);
         let mut text = if what.is_empty() { format!("{client}: {}", request.api) } else { format!("{client} {what}") };
         match (&request.group, &request.transactional_id) {
             (Some(group), _) => text += &format!(" group {group}"),
@@ -88,22 +102,36 @@ impl Timeline {
             line.times += self.lines.pop_back().map_or(0, |last| last.times);
         }
         if self.lines.len() == LINES {
-            // Drop the oldest line that is not about a fault, but never a line of the newer half.
-            self.lines.remove(self.lines.iter().take(LINES / 2).position(|line| !line.is_fault).unwrap_or(0));
+            self.lines.remove(least_important(self.lines.iter(), LINES / 2));
             self.dropped += 1;
         }
         self.lines.push_back(line);
     }
 
     pub(super) fn lines(&self) -> Vec<String> {
-        let shown = |Line { time_ms, text, times, .. }: &Line| {
-            let seconds = time_ms.saturating_sub(self.began_ms.unwrap_or(0)) as f64 / 1e3;
-            let text: String =
-                text.chars().map(|c| if c.is_control() { char::REPLACEMENT_CHARACTER } else { c }).collect();
-            let repeats = if *times > 1 { format!(" (the last of {times})") } else { String::new() };
-            format!("{seconds:7.3} s  {text}{repeats}")
-        };
-        let omitted = (self.dropped > 0).then(|| format!("{} earlier lines are left out", self.dropped));
-        omitted.into_iter().chain(self.lines.iter().map(shown)).collect()
+        self.latest(0, LINES)
     }
+
+    /// At most `count` lines from this time on. Lines about faults may take half of them, however old they are.
+    pub(super) fn latest(&self, since_ms: u64, count: usize) -> Vec<String> {
+        let mut lines = Vec::from_iter(self.lines.iter().filter(|line| line.time_ms >= since_ms));
+        let mut dropped =
+            if self.lines.front().is_some_and(|first| first.time_ms >= since_ms) { self.dropped } else { 0 };
+        while lines.len() > count {
+            lines.remove(least_important(lines.iter().copied(), lines.len() - count / 2));
+            dropped += 1;
+        }
+        let shown = |Line { time_ms, text, times, .. }: &Line| {
+            let seconds = time_ms.saturating_sub(self.began_ms.unwrap_or(0).max(since_ms)) as f64 / 1e3;
+            let repeats = if *times > 1 { format!(" (the last of {times})") } else { String::new() };
+            format!("{seconds:7.3} s  {}{repeats}", printable(text))
+        };
+        let omitted = (dropped > 0).then(|| format!("{dropped} earlier lines are left out"));
+        omitted.into_iter().chain(lines.into_iter().map(shown)).collect()
+    }
+}
+
+/// The position of the line to drop: the oldest of the first `among` that is not about a fault, or else the oldest.
+fn least_important<'a>(lines: impl Iterator<Item = &'a Line>, among: usize) -> usize {
+    lines.take(among).position(|line| !line.is_fault).unwrap_or(0)
 }

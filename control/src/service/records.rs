@@ -1,16 +1,16 @@
 //! `POST /records`, `GET /records` and `POST /offsets`: what a test would otherwise need a Kafka client for.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
-use bytes::Bytes;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::ControlService;
-use crate::admin::{NewRecord, Position};
+use crate::admin::{NewRecord, Position, RecordView};
 use crate::error::Error;
-use crate::fields::{Values, parse};
-use crate::spelling::quote;
+use crate::fields::{Values, parse_in_order};
+use crate::seed::record::{Data, Headers, Record};
 
 const DEFAULT_RECORDS: usize = 20;
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -20,70 +20,46 @@ const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 #[serde(deny_unknown_fields)]
 struct Produce {
     topic: String,
-    records: Option<Vec<Record>>,
+    records: Option<Vec<Record<Data>>>,
     partition: Option<i32>,
-    key: Option<Value>,
-    value: Option<Value>,
-    headers: Option<Vec<Header>>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Record {
-    partition: Option<i32>,
-    key: Option<Value>,
-    value: Option<Value>,
-    headers: Option<Vec<Header>>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Header {
-    key: String,
-    value: Option<Value>,
-}
-
-/// Text stands for its UTF-8, and `{"hex": "00ff"}` for any bytes. What `GET /records` has shown in full is accepted too.
-fn bytes(data: Option<Value>) -> Result<Option<Bytes>, Error> {
-    let of_hex = |digits: &str| hex::decode(digits).ok().map(Bytes::from);
-    let wrong = || Error::Invalid(r#"a key or value is a string, {"hex": "00ff"} or null"#.into());
-    data.map(|data| match data {
-        Value::String(text) => Ok(text.into()),
-        data if data.get("truncated") == Some(&Value::Bool(false)) => match (data.get("text"), data.get("binary")) {
-            (Some(Value::String(hex)), Some(Value::Bool(true))) => of_hex(hex).ok_or_else(wrong),
-            (Some(Value::String(text)), Some(Value::Bool(false))) => Ok(text.clone().into()),
-            _ => Err(wrong()),
-        },
-        data => data.get("hex").and_then(Value::as_str).and_then(of_hex).ok_or_else(wrong),
-    })
-    .transpose()
+    key: Option<Data>,
+    value: Option<Data>,
+    headers: Option<Headers<Data>>,
+    timestamp: Option<Value>,
 }
 
 impl ControlService {
     pub(crate) async fn produce(&self, body: &[u8]) -> Result<Value, Error> {
-        let Produce { topic, records, partition, key, value, headers } = parse(body)?;
-        if records.is_some() && (key.is_some() || value.is_some() || headers.is_some()) {
-            return Err(Error::Invalid("give 'records', or 'key', 'value' and 'headers', not both".into()));
+        let Produce { topic, records, partition, key, value, headers, timestamp } = parse_in_order(body)?;
+        if records.is_some() && (key.is_some() || value.is_some() || headers.is_some() || timestamp.is_some()) {
+            return Err(Error::Invalid(
+                "give 'records', or 'key', 'value', 'headers' and 'timestamp', not both".into(),
+            ));
         }
-        let header = |Header { key, value }| Ok((key.into(), bytes(value)?));
-        let new = |record: Record| {
-            Ok(NewRecord {
-                partition: record.partition.or(partition),
-                key: bytes(record.key)?,
-                value: bytes(record.value)?,
-                headers: record.headers.into_iter().flatten().map(header).collect::<Result<_, Error>>()?,
-            })
+        let only = Record { partition, key, value, headers, timestamp, _offset: None, marker: None, aborted: None };
+        let given = records.unwrap_or_else(|| vec![only]).into_iter().filter(Record::is_delivered);
+        let schemas = self.registry.decoder().await;
+        let encode = |record: Record<Data>| {
+            let record = record.encode(&topic, &schemas, |data| data).map_err(Error::Invalid)?;
+            Ok(NewRecord { partition: record.partition.or(partition), ..record })
         };
-        let records = records.unwrap_or_else(|| vec![Record { partition, key, value, headers }]).into_iter().map(new);
-        let places = self.admin.produce(&topic, records.collect::<Result<_, Error>>()?).await?;
+        let records = given.map(encode).collect::<Result<Vec<_>, Error>>()?;
+        let places = self.admin.produce(&topic, &records).await.map_err(|failure| failure.error)?;
+        let firsts = BTreeMap::from_iter(places.iter().rev().copied());
+        self.requests.with_activity(|activity| {
+            firsts.into_iter().for_each(|(partition, offset)| activity.written_by_call(&topic, partition, offset));
+        });
         let places = places.into_iter().map(|(partition, offset)| json!({"partition": partition, "offset": offset}));
         Ok(json!({"topic": topic, "records": places.collect::<Value>()}))
     }
 
     pub(crate) async fn records(&self, values: &Values) -> Result<Value, Error> {
         let topic = values.need::<String>("topic")?;
+        self.requests.with_activity(|activity| activity.read_by_call(&topic));
         if !values.flag("all") {
-            ["count", "timeout_ms"].into_iter().try_for_each(|field| values.only_with(field, "all"))?;
+            ["count", "timeout_ms", "key", "contains"]
+                .into_iter()
+                .try_for_each(|field| values.only_with(field, "all"))?;
             let (partition, limit) =
                 (values.get("partition").unwrap_or(0), values.get("limit").unwrap_or(DEFAULT_RECORDS));
             return Ok(json!(self.admin.last_records(&topic, partition, limit, Some(&self.registry)).await?));
@@ -92,19 +68,19 @@ impl ControlService {
         let _place = self.place_to_wait()?;
         let (count, limit) =
             (values.get("count").unwrap_or(0), values.duration("timeout_ms").unwrap_or(DEFAULT_TIMEOUT));
-        let records = self.admin.committed_records(&topic, count, limit, Some(&self.registry)).await;
+        let (key, part) = (values.text("key"), values.text("contains"));
+        let matches = |record: &RecordView| {
+            key.is_none_or(|key| record.key.as_ref().is_some_and(|own| own.is(key)))
+                && part.is_none_or(|part| record.value.as_ref().is_some_and(|value| value.contains(part)))
+        };
+        let records = self.admin.committed_records(&topic, (count, &matches), limit, Some(&self.registry)).await;
         Ok(json!({"records": records.map_err(|error| self.explained(error, values))?, "topic": topic}))
     }
 
     pub(crate) async fn reset_offsets(&self, values: &Values) -> Result<Value, Error> {
         let (group, topic, to) =
             (values.need::<String>("group")?, values.need::<String>("topic")?, values.need::<String>("to")?);
-        let position = match (to.trim().to_ascii_lowercase().as_str(), to.trim().parse::<u64>()) {
-            ("earliest", _) => Position::Earliest,
-            ("latest", _) => Position::Latest,
-            (_, Ok(offset)) => Position::Offset(offset.try_into().unwrap_or(i64::MAX)),
-            _ => return Err(Error::Invalid(format!("'to' is earliest, latest or an offset, not {}", quote(&to)))),
-        };
+        let position = Position::parse("to", &to)?;
         let is_share = values.get("share").unwrap_or(false);
         let committed =
             self.admin.reset_offsets((&group, is_share), (&topic, values.get("partition")), position).await?;

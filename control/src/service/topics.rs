@@ -2,12 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_core::{TOPIC_CONFIGS, TopicConfig};
-
 use crate::admin::NewTopic;
 use crate::error::Error;
 use crate::fields::{MAX_PARTITIONS, Values};
-use crate::spelling::{quote, unknown};
 
 pub(super) fn from_fields(values: &Values) -> Result<NewTopic, Error> {
     let topic = NewTopic {
@@ -17,11 +14,7 @@ pub(super) fn from_fields(values: &Values) -> Result<NewTopic, Error> {
         configs: values.get("configs").unwrap_or_default(),
     };
     topic.check()?;
-    for (name, value) in &topic.configs {
-        let misspelt = || unknown("topic configuration", name, TOPIC_CONFIGS.iter().map(|config| config.name));
-        let config = TopicConfig::named(name).ok_or_else(misspelt).map_err(Error::Invalid)?;
-        config.kind.check(value).map_err(|why| Error::Invalid(format!("{name} cannot be {}: {why}", quote(value))))?;
-    }
+    topic.configs.iter().try_for_each(|(name, value)| NewTopic::check_config(name, value))?;
     Ok(topic)
 }
 

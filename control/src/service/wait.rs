@@ -46,10 +46,18 @@ impl ControlService {
     pub(super) fn explained(&self, error: Error, values: &Values) -> Error {
         let Error::TimedOut(seen) = error else { return error };
         let mut causes = self.verdicts.application.lock().members.obstacles(values.text("group"), values.text("topic"));
+        causes.extend(self.active_faults().into_iter().map(|fault| format!("This is still active: {fault}.")));
+        if values.text("until").is_none_or(|until| ["consumed", "stable", "topic"].contains(&until)) {
+            self.requests.with_activity(|activity| activity.waited_in_vain(values.text("topic"), values.text("group")));
+        }
+        Error::TimedOut(if causes.is_empty() { seen } else { format!("{seen}. {}", causes.join(" ")) })
+    }
+
+    /// Describes the first few faults that disturb the cluster now.
+    pub(super) fn active_faults(&self) -> Vec<String> {
         let active = self.faults.all().into_iter().filter(|fault| fault.get("active") == Some(&Value::Bool(true)));
         let disturbs = active.filter(|fault| fault.get("kind") != Some(&"count".into()));
-        causes.extend(disturbs.take(3).map(|fault| format!("This is still active: {}.", described(&fault))));
-        Error::TimedOut(if causes.is_empty() { seen } else { format!("{seen}. {}", causes.join(" ")) })
+        disturbs.take(3).map(|fault| described(&fault)).collect()
     }
 
     async fn until_struck(&self, mut values: Values, limit: Duration) -> Result<Value, Error> {

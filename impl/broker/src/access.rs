@@ -75,13 +75,21 @@ pub struct Need<'a> {
     pub is_required: bool,
 }
 
-/// Observes the permissions that a node's clients need, whether or not the node has an authorizer, and can deny them.
+/// Observes the permissions that a node's clients need, whether or not the node has an authorizer, and can deny them. It
+/// also learns what their requests and responses do not show.
 pub trait Watcher: Send + Sync {
     /// Returns whether the permission is granted, given whether the node would grant it.
     fn decide(&self, need: &Need<'_>, is_allowed: bool) -> bool;
 
     /// Whether this user's credentials have expired, so that the user's SASL sessions end and logins fail.
     fn has_expired(&self, user: &str) -> bool;
+
+    /// The node closes a connection before it serves a request, as after a failed login. `why` is a clause that begins
+    /// with "a client".
+    fn refused(&self, why: &str);
+
+    /// The node begins to create a topic, because this client has asked for its metadata.
+    fn creates_topic(&self, topic: &str, client_id: &str);
 }
 
 /// What one request may do. The default allows everything, and costs nothing.

@@ -18,6 +18,7 @@ mod manual;
 mod neighbours;
 mod providers;
 pub(crate) mod release;
+mod removed;
 mod security;
 pub(crate) mod share;
 mod table;
@@ -389,10 +390,11 @@ impl Config {
         }
     }
 
-    /// Sets one configuration from `key=value`.
+    /// Sets one configuration from `key=value`. A name that only an earlier Kafka knew gets a warning, unless it is about
+    /// security.
     pub fn set_pair(&mut self, pair: &str) -> Result<(), ConfigError> {
         let (key, value) = pair.split_once('=').ok_or_else(|| ConfigError(format!("'{pair}' is not key=value")))?;
-        self.set(key.trim(), value)
+        if removed::is_ignored(key.trim())? { Ok(()) } else { self.set(key.trim(), value) }
     }
 }
 

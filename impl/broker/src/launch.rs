@@ -19,7 +19,7 @@ use bellwether_env::task::Boxed;
 use bellwether_trace::{Header, NodeId, Rule};
 
 use crate::cluster::Cluster;
-use crate::config::Config;
+use crate::config::{Config, HostPort};
 use crate::error::StartError;
 use crate::node::Node;
 use crate::sink::TraceSink;
@@ -101,6 +101,15 @@ impl Running {
             Running::Node(node) => node.address().to_string(),
             Running::Cluster(cluster) => cluster.bootstrap(),
         }
+    }
+
+    /// The advertised addresses of a listener for clients.
+    pub fn addresses_of(&self, listener: &str) -> Vec<HostPort> {
+        let nodes = match self {
+            Running::Node(node) => std::slice::from_ref(node),
+            Running::Cluster(cluster) => cluster.nodes(),
+        };
+        nodes.iter().filter_map(|node| node.address_of(listener)).collect()
     }
 
     /// Stops all nodes cleanly, and ends the trace.

@@ -157,6 +157,20 @@ pub fn certificate_problem(error: &io::Error) -> Option<String> {
     }
 }
 
+/// What a client did wrong in a handshake that failed, as the rest of a sentence that begins with "a client". `None` if it
+/// only hung up.
+pub fn what_client_did(error: &io::Error) -> Option<String> {
+    use rustls::Error::{AlertReceived, InvalidMessage, NoCertificatesPresented};
+    Some(match error.get_ref()?.downcast_ref()? {
+        InvalidMessage(_) => "sent plain text, but the listener needs TLS: its security.protocol lacks SSL".to_owned(),
+        NoCertificatesPresented => "has no certificate, but the listener requires one".to_owned(),
+        AlertReceived(alert) if is_about_certificates(error) => {
+            format!("did not accept the broker's certificate ({alert:?}): check its trust store and the host name")
+        }
+        other => format!("failed the TLS handshake: {}", certificate_problem(error).unwrap_or(other.to_string())),
+    })
+}
+
 /// Whether a handshake failed because one side refused the other's certificate. Trying again does not help.
 pub fn is_about_certificates(error: &io::Error) -> bool {
     use rustls::AlertDescription::*;

@@ -1,4 +1,4 @@
-//! Decodes users' keys and values by the schemas that they name.
+//! Decodes users' keys and values by the schemas that they name, and encodes JSON as Confluent's serializers do.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -7,7 +7,10 @@ use bellwether_wire::Uuid;
 use parking_lot::Mutex;
 
 use crate::format::Parsed;
+use crate::json::Json;
+use crate::schema::{LATEST, Version};
 use crate::state::{By, State};
+use crate::subject::{DEFAULT_CONTEXT, Subject};
 
 /// Decodes with the schemas that the registry had at one moment. It parses each schema once.
 pub struct Decoder {
@@ -41,11 +44,33 @@ impl Decoder {
             _ => return None,
         };
         let version = self.state.find(by).next()?;
-        let parse = || self.state.parse_version(version).map_err(|error| error.message);
-        let json = match self.parsed.lock().entry(version.guid).or_insert_with(parse) {
-            Ok(parsed) => parsed.decode(data).map(|json| json.to_string()),
-            Err(error) => Err(error.clone()),
-        };
+        let json = self.with_schema(version, |schema| schema.decode(data)).map(|json| json.to_string());
         Some(Decoded { id: version.id, schema_type: version.schema.format.name(), json })
+    }
+
+    /// Whether the subject has a schema.
+    pub fn has_subject(&self, subject: &str) -> bool {
+        self.state.version(&Subject::parse(subject, DEFAULT_CONTEXT), LATEST, false).is_ok()
+    }
+
+    /// Encodes JSON with a version of a subject, by default the latest, after a zero byte and the schema's id. `message`
+    /// is the name of a Protobuf message, by default the first.
+    pub fn encode(
+        &self,
+        json: &str,
+        subject: &str,
+        version: Option<i32>,
+        message: Option<&str>,
+    ) -> Result<Vec<u8>, String> {
+        let version = self.state.version(&Subject::parse(subject, DEFAULT_CONTEXT), version.unwrap_or(LATEST), false);
+        let (version, value) = (version.map_err(|error| error.message)?, Json::parse(json)?);
+        let mut bytes = [&[0], &version.id.to_be_bytes()[..]].concat();
+        self.with_schema(version, |schema| schema.encode(&value, message, &mut bytes))?;
+        Ok(bytes)
+    }
+
+    fn with_schema<T>(&self, version: &Version, work: impl FnOnce(&Parsed) -> Result<T, String>) -> Result<T, String> {
+        let parse = || self.state.parse_version(version).map_err(|error| error.message);
+        self.parsed.lock().entry(version.guid).or_insert_with(parse).as_ref().map_err(String::clone).and_then(work)
     }
 }

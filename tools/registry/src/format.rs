@@ -108,4 +108,18 @@ impl Parsed {
             Parsed::Json(schema) => schema.decode(data),
         }
     }
+
+    /// Appends the bytes that follow the schema's id. Like Confluent's serializer by default, it does not validate a value
+    /// against a JSON Schema.
+    pub(crate) fn encode(&self, value: &Json, message: Option<&str>, out: &mut Vec<u8>) -> Result<(), String> {
+        match self {
+            Parsed::Protobuf(schema) => schema.encode(value, message, out),
+            _ if message.is_some() => Err("only a Protobuf schema has messages to choose from".to_owned()),
+            Parsed::Avro(schema) => schema.encode(value, out),
+            Parsed::Json(_) => {
+                out.extend(value.to_string().as_bytes());
+                Ok(())
+            }
+        }
+    }
 }

@@ -25,6 +25,7 @@
 
 mod cluster;
 mod decoder;
+mod draft;
 mod error;
 mod format;
 mod json;
@@ -40,6 +41,7 @@ mod topic;
 pub use {
     cluster::Cluster,
     decoder::{Decoded, Decoder},
+    draft::Draft,
     registry::{CONTENT_TYPE, MAX_BODY, Registry, Response},
     settings::Settings,
 };

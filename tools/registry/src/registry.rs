@@ -11,6 +11,7 @@ use parking_lot::Mutex;
 
 use crate::cluster::Cluster;
 use crate::decoder::Decoder;
+use crate::draft::Draft;
 use crate::error::{Code, Error};
 use crate::record::Record;
 use crate::routes::{Call, Reply, Request};
@@ -101,6 +102,21 @@ impl Registry {
                 if self.append(end, &[Record::MaxIds(state.max_ids.clone())], &mut retries).await? {
                     break;
                 }
+            }
+            Ok(())
+        };
+        Box::pin(async move { store.await.map_err(|error: Error| error.message) })
+    }
+
+    /// Stores the schemas of a draft, with their ids. The registry must have no schemas.
+    pub fn load<'a>(&'a self, draft: &'a Draft) -> Boxed<'a, Result<(), String>> {
+        let store = async move {
+            let _turn = self.writing.lock().await;
+            // One schema at a time, because a batch has a size limit.
+            for record in draft.records.chunks(1) {
+                let mut retries = Retries::new();
+                self.choose_first_id(&mut retries).await?;
+                while !self.append(self.open(&mut retries).await?.end, record, &mut retries).await? {}
             }
             Ok(())
         };

@@ -197,7 +197,10 @@ function showFieldsOfKind() {
 
 document.addEventListener("click", async (event) => {
   const target = event.target instanceof Element ? event.target.closest("button, a[data-view]") : null;
-  if (target instanceof HTMLButtonElement && target.dataset.call && !target.form) {
+  if (target instanceof HTMLButtonElement && target.dataset.call && event.detail > 1) {
+    // The second click of a double click would repeat the call, or hit the button that has moved here since.
+    event.preventDefault();
+  } else if (target instanceof HTMLButtonElement && target.dataset.call && !target.form) {
     await send(target, target.dataset.body);
   } else if (target instanceof HTMLAnchorElement && !(event.ctrlKey || event.metaKey || event.shiftKey)) {
     event.preventDefault();

@@ -144,7 +144,7 @@ impl Run {
         for topic in expected.union(&used) {
             let is_expected = expected.contains(topic);
             let limit = if is_expected { RECOVERS } else { READ_WITHIN };
-            let records = match service.admin.committed_records(topic, 0, limit, None).await {
+            let records = match service.admin.committed_records(topic, (0, &|_| true), limit, None).await {
                 Ok(records) => records,
                 Err(Error::NotFound(_)) => Vec::new(),
                 Err(error) if is_expected => return Err(error),

@@ -70,7 +70,8 @@ pub(crate) fn metadata(api: &Arc<Api>, context: &RequestContext, request: &Metad
     let (names, denied): (Vec<_>, Vec<_>) = names
         .into_iter()
         .partition(|name| access.permits(ResourceKind::Topic, name) && (!creates(name) || may_create(name)));
-    auto_create(api, names.iter().filter(|name| creates(name)).cloned().collect());
+    let missing = names.iter().filter(|name| creates(name));
+    auto_create(api, missing.inspect(|name| context.report_new_topic(name)).cloned().collect());
     let mut response = MetadataResponse::default();
     for (id, b) in image.brokers() {
         let Some(endpoint) = live_endpoint(&image, *id, listener) else { continue };

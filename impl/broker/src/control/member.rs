@@ -103,6 +103,12 @@ impl ControlledNode {
         self.state.lock().address.as_ref().map(HostPort::to_string).unwrap_or_default()
     }
 
+    /// Its advertised address on a listener for clients, while it runs.
+    pub fn address_of(&self, listener: &str) -> Option<HostPort> {
+        let node = self.state.lock().running.as_ref()?.node.upgrade();
+        node?.address_of(listener)
+    }
+
     /// Whether it runs.
     pub fn status(&self) -> NodeStatus {
         match &self.state.lock().running {

@@ -164,6 +164,10 @@ impl Login {
                 let refusal = |request: RequestTree| request.refusal(ResponseError::IllegalSaslState.code()).write();
                 self.fail(RequestTree::read(&frame).ok().filter(RequestTree::expects_response).map(refusal))
             }
+            State::Begun { .. } => {
+                session.report_refusal("did not log in: its security.protocol lacks SASL");
+                CLOSE
+            }
             _ => CLOSE,
         }
     }
@@ -172,7 +176,9 @@ impl Login {
         let names = self.listener.mechanisms.iter().map(|(server, _)| server.mechanism().name());
         let response =
             SaslHandshakeResponse::default().with_mechanisms(names.clone().map(StrBytes::from_static_str).collect());
-        let Some(mechanism) = names.into_iter().position(|name| name == wanted) else {
+        let Some(mechanism) = names.clone().position(|name| name == wanted) else {
+            let enabled = Vec::from_iter(names).join(", ");
+            context.session.report_refusal(format_args!("chose the SASL mechanism {wanted:.20}, not one of {enabled}"));
             tracing::info!(peer = %context.session.peer, "a client asks for a SASL mechanism that is not enabled");
             return self.fail(context.encode(response.with_error_code(ResponseError::UnsupportedSaslMechanism.code())));
         };
@@ -207,11 +213,13 @@ impl Login {
                     session.principal.text, user.name
                 )
             }
-            Reply::Done(_, user) if session.has_expired(&user.name) => self.invalid_credentials(server),
+            // The test knows of this refusal, because it has asked for it.
+            Reply::Done(_, user) if session.has_expired(&user.name) => return Err(self.invalid_credentials(server)),
             Reply::Done(token, user) => return Ok((token, self.complete(mechanism, user, *longest, session))),
             Reply::Refused(why) => why.unwrap_or_else(|| self.invalid_credentials(server)),
         };
         tracing::info!(peer = %session.peer, listener = &*session.listener, "a login has failed: {why:?}");
+        session.report_refusal(format_args!("failed to log in: {why}"));
         Err(why)
     }
 

@@ -231,6 +231,9 @@ async fn connection<S: Service>(
                 }
                 Err(error) => {
                     let listener = &*session.listener;
+                    if let Some(what) = bellwether_security::tls::what_client_did(&error) {
+                        session.report_refusal(what);
+                    }
                     return match bellwether_security::tls::certificate_problem(&error) {
                         Some(problem) => tracing::warn!(%peer, listener, "a TLS handshake has failed: {problem}"),
                         None => tracing::info!(%peer, listener, "a TLS handshake has failed: {error}"),
@@ -297,8 +300,7 @@ async fn read_requests<S: Service>(
         let frame = match frame {
             Ok(Some(frame)) => Ok(frame),
             Ok(None) => return Ok(()),
-            Err(error) if error.kind() == io::ErrorKind::InvalidData => Err(error),
-            Err(error) => return Err(error),
+            Err(error) => Err(error.downcast::<WireError>()?),
         };
         if let (Some(login), Ok(frame)) = (&mut login, &frame)
             && login.takes(frame, &session)
@@ -356,14 +358,14 @@ async fn read_requests<S: Service>(
             }
             Ok(Err(error @ WireError::UnsupportedVersion { api_key, version, .. })) => {
                 warnings::removed_version(api_key, version);
-                refuse(session.peer, &error)
+                refuse(&session, &error)
             }
             Ok(Err(error @ WireError::Bound { why: BoundError::Memory(_), .. })) => {
                 warnings::deviation("broker.memory-has-limits", format_args!("a connection is closed: {error}"));
-                refuse(session.peer, &error)
+                refuse(&session, &error)
             }
-            Ok(Err(error)) => refuse(session.peer, &error),
-            Err(error) => refuse(session.peer, &error),
+            Ok(Err(error)) => refuse(&session, &error),
+            Err(error) => refuse(&session, &error),
         };
         match &reply {
             Response::Nothing if next != Next::Never => continue,
@@ -393,7 +395,18 @@ async fn read_requests<S: Service>(
 }
 
 /// An invalid request closes the connection.
-fn refuse(peer: IpAddr, error: &dyn std::error::Error) -> Response {
-    tracing::debug!(%peer, %error, "invalid request");
+fn refuse(session: &Session, error: &WireError) -> Response {
+    tracing::debug!(peer = %session.peer, %error, "invalid request");
+    // The first four bytes of another protocol are read as a frame's length.
+    match error {
+        WireError::FrameSize(size) => match &(*size as i32).to_be_bytes() {
+            [0x16, 0x03, ..] => session.report_refusal("began a TLS handshake, but the listener is plain text"),
+            b"GET " | b"POST" | b"PUT " | b"HEAD" => session.report_refusal("sent HTTP, not Kafka's protocol"),
+            _ => {
+                session.report_refusal(format_args!("sent a request that is too large ({size} bytes), or not Kafka's"))
+            }
+        },
+        _ => session.report_refusal(format_args!("sent a request that cannot be served: {error}")),
+    }
     Response::Close
 }

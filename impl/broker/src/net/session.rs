@@ -1,5 +1,6 @@
 //! The sender of a request, what it may do, and the framing of the response.
 
+use std::fmt::Display;
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 use std::time::Duration;
@@ -76,6 +77,13 @@ impl Session {
         self.watcher.as_ref().is_some_and(|watcher| watcher.has_expired(user))
     }
 
+    /// Tells a test why this connection is closed. `what` is what the client did.
+    pub(super) fn report_refusal(&self, what: impl Display) {
+        if let Some(watcher) = &self.watcher {
+            watcher.refused(&format!("a client of the listener {} {what}", self.listener));
+        }
+    }
+
     /// When the next request may begin, if it must wait.
     pub(super) fn muted_until(&self) -> Option<Instant> {
         self.muted.lock().take()
@@ -144,6 +152,13 @@ impl RequestContext {
         let session = Session::new(listener, Ipv4Addr::LOCALHOST.into(), Arc::new(TraceSink::off()), None);
         let session = session.of(Principal::user("ANONYMOUS", session.peer, Proof::OwnProcess));
         RequestContext { client_id: client_id.to_owned(), ..RequestContext::on(Arc::new(session), api_key, version) }
+    }
+
+    /// Tells a test that this request creates a topic automatically.
+    pub(crate) fn report_new_topic(&self, topic: &str) {
+        if let Some(watcher) = &self.session.watcher {
+            watcher.creates_topic(topic, &self.client_id);
+        }
     }
 
     /// Name of the listener that received the request.

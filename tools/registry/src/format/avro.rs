@@ -8,6 +8,7 @@ mod decode;
 #[cfg(test)]
 mod deep;
 mod defaults;
+mod encode;
 mod logical;
 mod parse;
 mod print;
@@ -133,6 +134,11 @@ impl Schema {
     /// Reads one value in Avro's binary encoding.
     pub(crate) fn decode(&self, data: &[u8]) -> Result<Json, String> {
         decode::decode(self, data)
+    }
+
+    /// Appends one value in Avro's binary encoding.
+    pub(crate) fn encode(&self, value: &Json, out: &mut Vec<u8>) -> Result<(), String> {
+        encode::encode(self, value, out)
     }
 
     /// The label of the type at each place in the schema.

@@ -6,6 +6,7 @@ mod built_in;
 mod check;
 mod compare;
 mod decode;
+mod encode;
 mod link;
 mod literal;
 mod names;
@@ -79,6 +80,11 @@ impl Schema {
     /// Decodes a record's bytes after the id: the message indexes, and then the message.
     pub(crate) fn decode(&self, data: &[u8]) -> Result<Json, String> {
         decode::record(&self.linked.file, data)
+    }
+
+    /// Appends the indexes of a message, by default of the first, and then the message.
+    pub(crate) fn encode(&self, value: &Json, message: Option<&str>, out: &mut Vec<u8>) -> Result<(), String> {
+        encode::record(&self.linked.file, message, value, out)
     }
 }
 

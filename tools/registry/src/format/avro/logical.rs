@@ -1,7 +1,8 @@
-//! Shows the values of Avro's logical types as text. A value that is out of range keeps its underlying type.
+//! Shows the values of Avro's logical types as text, and reads that text. A value that is out of range keeps its underlying type.
 
 use num_bigint::{BigInt, Sign};
-use time::OffsetDateTime;
+use time::format_description::well_known::{Iso8601, Rfc3339};
+use time::{Date, OffsetDateTime, PrimitiveDateTime, Time};
 
 use super::Kind;
 use crate::json::Json;
@@ -74,6 +75,52 @@ impl Logical {
             }
             _ => None,
         }
+    }
+
+    /// Reads ISO 8601. `None` also if the text is more exact than the type.
+    pub(super) fn read_number(self, text: &str) -> Option<i64> {
+        let (nanos, digits) = match self {
+            Logical::Date => {
+                return Some(
+                    Date::parse(text, &Iso8601::DATE).ok()?.midnight().assume_utc().unix_timestamp() / SECONDS_PER_DAY,
+                );
+            }
+            Logical::Time { digits } => {
+                ((Time::parse(text, &Iso8601::TIME).ok()? - Time::MIDNIGHT).whole_nanoseconds(), digits)
+            }
+            Logical::Timestamp { digits, zone: "" } => {
+                (PrimitiveDateTime::parse(text, &Iso8601::DATE_TIME).ok()?.assume_utc().unix_timestamp_nanos(), digits)
+            }
+            Logical::Timestamp { digits, .. } => {
+                (OffsetDateTime::parse(text, &Rfc3339).ok()?.unix_timestamp_nanos(), digits)
+            }
+            _ => return None,
+        };
+        let unit = 10_i128.pow(9 - digits);
+        (nanos % unit == 0).then(|| i64::try_from(nanos / unit).ok())?
+    }
+
+    /// Whether a string is meant as a value of this type, and not as its raw bytes.
+    pub(super) fn looks_like(self, text: &str) -> bool {
+        match self {
+            Logical::Decimal { .. } => text.parse::<f64>().is_ok(),
+            Logical::Uuid => text.len() == 36,
+            _ => false,
+        }
+    }
+
+    /// Reads a decimal or a UUID. `size` is that of a fixed.
+    pub(super) fn read_bytes(self, text: &str, size: Option<usize>) -> Option<Vec<u8>> {
+        let Logical::Decimal { scale } = self else {
+            return Some(u128::from_str_radix(&text.replace('-', ""), 16).ok()?.to_be_bytes().into());
+        };
+        let (whole, fraction) =
+            text.split_once('.').map_or((text, ""), |(whole, rest)| (whole, rest.trim_end_matches('0')));
+        let fits = fraction.len() <= scale && scale <= MAX_DECIMAL && whole.len() <= 3 * MAX_DECIMAL;
+        let number: BigInt = fits.then(|| format!("{whole}{fraction:0<scale$}"))?.parse().ok()?;
+        let (bytes, filler) = (number.to_signed_bytes_be(), if number.sign() == Sign::Minus { 0xff } else { 0 });
+        let padding = size.filter(|size| *size <= MAX_DECIMAL).map_or(Some(0), |size| size.checked_sub(bytes.len()))?;
+        Some([vec![filler; padding], bytes].concat())
     }
 }
 

@@ -1,0 +1,184 @@
+//! Where each consumer started in a partition, why there, and how far it has got.
+//!
+//! A fetch names no group, and several consumers may share a client id. So a reader is a connection that fetches a
+//! partition. It belongs to the group whose committed offset its client id asked for just before.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bellwether_client::LATEST;
+use bellwether_wire::Uuid;
+use bellwether_wire::tree::Struct;
+
+use super::{Activity, Partition};
+use crate::summary::{ConnectionState, RequestSummary};
+
+/// The most readers of a partition, and the most offsets that wait for a reader. The oldest make room.
+const MAX_READERS: usize = 64;
+
+/// A consumer of one partition.
+#[derive(Clone)]
+pub(crate) struct Reader {
+    pub client: String,
+    pub group: Option<String>,
+    pub connection: ConnectionState,
+    pub reads_uncommitted: bool,
+    /// The offset of its first fetch.
+    pub start: i64,
+    pub origin: Origin,
+    /// The offset after the last record that it was sent, or the offset that it has asked for since.
+    pub position: i64,
+    pub began_ms: u64,
+    /// When a fetch last began or ended.
+    pub last_ms: u64,
+    /// When it was last sent records, or 0.
+    pub delivered_ms: u64,
+    /// The offset to which it last went back, how often in a row, and when.
+    pub went_back: Option<(i64, u32, u64)>,
+}
+
+/// Where a reader got its first offset from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// Its group had committed it.
+    Committed,
+    /// It asked for the partition's end. The last record before the end was written at this time, or 0 if unknown.
+    End {
+        written_ms: u64,
+    },
+    Other,
+}
+
+/// The offsets that clients have been told, and that no reader has started from.
+#[derive(Clone, Default)]
+pub(super) struct OffsetsTold {
+    /// The client id, the group, and its committed offset or -1. Oldest first.
+    committed: Vec<(String, String, i64)>,
+    /// By client id, the partition's end and the time of the last write before it.
+    ends: BTreeMap<String, (i64, u64)>,
+}
+
+impl Activity {
+    pub(super) fn told_ends(&mut self, summary: &RequestSummary, request: &Struct, response: &Struct) {
+        let mut asked = BTreeSet::new();
+        for topic in request.structs("topics") {
+            let ends = topic.structs("partitions").filter(|partition| partition.int("timestamp") == Some(LATEST));
+            asked.extend(ends.map(|partition| (topic.text("name"), partition.int("partition_index"))));
+        }
+        for topic in response.structs("topics") {
+            for told in topic.structs("partitions").filter(|told| told.int("error_code") == Some(0)) {
+                let place = (topic.text("name"), told.int("partition_index"));
+                if let ((Some(name), Some(index)), Some(end), true) =
+                    (place, told.int("offset"), asked.contains(&place))
+                {
+                    let Partition { offsets_told: OffsetsTold { ends, .. }, written_ms, .. } =
+                        self.partition(name, index as i32);
+                    if ends.len() == MAX_READERS {
+                        ends.clear();
+                    }
+                    ends.insert(summary.client.clone(), (end, *written_ms));
+                }
+            }
+        }
+    }
+
+    pub(super) fn told_committed_offsets(
+        &mut self,
+        summary: &RequestSummary,
+        response: &Struct,
+        topic_name: &dyn Fn(Uuid) -> Option<String>,
+    ) {
+        let Some(group) = &summary.group else { return };
+        // From version 8 on, the response lists groups. Consumers ask about one.
+        for topic in response.structs("groups").next().unwrap_or(response).structs("topics") {
+            let name = topic.text("name").map(str::to_owned).or_else(|| topic_name(topic.id("topic_id")?));
+            for told in topic.structs("partitions").filter(|told| told.int("error_code") == Some(0)) {
+                let (Some(name), Some(index)) = (&name, told.int("partition_index")) else { continue };
+                let committed = &mut self.partition(name, index as i32).offsets_told.committed;
+                committed.retain(|(client, of, _)| (client, of) != (&summary.client, group));
+                if committed.len() == MAX_READERS {
+                    committed.remove(0);
+                }
+                committed.push((summary.client.clone(), group.clone(), told.int("committed_offset").unwrap_or(-1)));
+            }
+        }
+    }
+
+    pub(super) fn begin_fetch(&mut self, summary: &RequestSummary, now: u64) -> Option<String> {
+        let mut starts = String::new();
+        for (row, offset) in summary.rows.values().filter_map(|row| Some((row, row.asked?))) {
+            // A consumer from before a reset asks for a topic id that has no name any more.
+            if row.topic.is_empty() {
+                continue;
+            }
+            let Some(origin) = self.partition(&row.topic, row.partition).fetch(summary, offset, now) else { continue };
+            self.entries += 1;
+            starts += &format!(" {}-{}@{offset}", row.topic, row.partition);
+            if matches!(origin, Origin::End { .. }) && offset > 0 {
+                starts += " (the end)";
+            }
+        }
+        (!starts.is_empty()).then(|| format!("begins to read{starts}"))
+    }
+
+    pub(super) fn delivered(&mut self, summary: &RequestSummary, now: u64) {
+        // An incremental fetch lists only the partitions that have changed, but it reads all of its session.
+        for name in &summary.topics {
+            let partitions = self.topics.get_mut(name).into_iter().flat_map(|topic| topic.partitions.values_mut());
+            let readers = partitions.flat_map(|partition| &mut partition.readers);
+            readers.filter(|reader| reader.connection == summary.connection_state).for_each(|own| own.last_ms = now);
+        }
+        for row in summary.fetched().filter(|row| row.reported_error == Some(0)) {
+            let mut readers = self.partition(&row.topic, row.partition).readers.iter_mut();
+            if let (Some(reader), Some((_, end))) =
+                (readers.rfind(|reader| reader.connection == summary.connection_state), row.stored)
+            {
+                (reader.position, reader.delivered_ms) = (end, now);
+            }
+        }
+    }
+}
+
+impl Partition {
+    /// Notes a fetch from this offset. Returns the offset's origin if a new reader starts with it.
+    fn fetch(&mut self, summary: &RequestSummary, offset: i64, now: u64) -> Option<Origin> {
+        let Partition { readers, offsets_told: OffsetsTold { committed, ends }, .. } = self;
+        let (client, connection) = (&summary.client, &summary.connection_state);
+        let told = committed.iter().rposition(|(to, _, told)| to == client && [-1, offset].contains(told));
+        let is_reconnected = |reader: &Reader| told.is_none() && reader.client == *client && reader.position == offset;
+        let known = readers.iter().rposition(|reader| reader.connection == *connection);
+        if let Some(reader) =
+            known.or_else(|| readers.iter().rposition(is_reconnected)).and_then(|at| readers.get_mut(at))
+        {
+            if offset < reader.position {
+                let times = reader.went_back.filter(|(to, ..)| *to == offset).map_or(0, |(_, times, _)| times);
+                reader.went_back = Some((offset, times.saturating_add(1), now));
+            }
+            (reader.connection, reader.position, reader.last_ms) = (connection.clone(), offset, now);
+            committed.retain(|(to, group, _)| to != client || Some(group) != reader.group.as_ref());
+            return None;
+        }
+        let (group, committed) = told.map(|at| committed.remove(at)).map(|(_, group, told)| (group, told)).unzip();
+        let origin = match ends.remove(client) {
+            _ if committed == Some(offset) => Origin::Committed,
+            Some((end, written_ms)) if end == offset => Origin::End { written_ms },
+            _ => Origin::Other,
+        };
+        if readers.len() == MAX_READERS {
+            readers.remove(0);
+        }
+        readers.push(Reader {
+            client: client.clone(),
+            group,
+            connection: connection.clone(),
+            reads_uncommitted: summary.reads_uncommitted,
+            start: offset,
+            origin,
+            position: offset,
+            began_ms: now,
+            last_ms: now,
+            delivered_ms: 0,
+            went_back: None,
+        });
+        Some(origin)
+    }
+}
