@@ -1,6 +1,8 @@
 # Written for Linux, macOS and Windows runners. Its scripts have been run only on Linux, and on none of GitHub's runners.
 name: Start Bellwether
-description: Installs a Kafka-compatible broker, and starts it for the rest of the job.
+description: >-
+  Installs a Kafka-compatible broker, and starts it for the rest of the job. To see the likely cause of a failure, end the job
+  with a step that has `if: failure()` and runs `bellwether fault timeline`.
 inputs:
   binary:
     description: >-

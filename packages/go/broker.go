@@ -31,6 +31,8 @@ type Options struct {
 	Nodes int
 	// Topics exist at the start and after each reset. Each is NAME[:PARTITIONS[:REPLICAS]].
 	Topics []string
+	// SeedFile is the path of a file of topics, schemas, records and offsets that exist at the start and after each reset.
+	SeedFile string
 	// Configs are broker configurations, by Kafka's names.
 	Configs map[string]string
 	// Verify checks the broker's guarantees. Reset and Stop then return a [VerdictError] if the verdict is bad.
@@ -72,6 +74,7 @@ type Broker struct {
 	// test gets the warnings. It is nil outside of New and For.
 	test         atomic.Pointer[testing.TB]
 	hasFaults    atomic.Bool
+	hasExplained atomic.Bool
 	warnedFaults sync.Map
 }
 
@@ -113,6 +116,15 @@ func (b *Broker) Address() string { return b.child.address }
 
 // Brokers returns HOST:PORT for each node.
 func (b *Broker) Brokers() []string { return strings.Split(b.child.address, ",") }
+
+// Listeners returns the same list for each listener, by its name. It is empty unless there are several.
+func (b *Broker) Listeners() map[string][]string {
+	addresses := map[string][]string{}
+	for _, listener := range b.child.listeners {
+		addresses[listener.name] = strings.Split(listener.address, ",")
+	}
+	return addresses
+}
 
 // Control returns the control address, HOST:PORT, for a browser or `bellwether fault`.
 func (b *Broker) Control() string { return b.child.control }
@@ -234,6 +246,9 @@ func (o Options) arguments() []string {
 	}
 	if o.SchemaRegistry {
 		args = append(args, "--schema-registry=127.0.0.1:0")
+	}
+	if o.SeedFile != "" {
+		args = append(args, "--seed-file="+o.SeedFile)
 	}
 	for _, topic := range o.Topics {
 		args = append(args, "--topic="+topic)

@@ -29,10 +29,16 @@ var readyLine = regexp.MustCompile(
 
 var versionField = regexp.MustCompile(` version=(\S+)`)
 
+var listenerField = regexp.MustCompile(` listener=([^:]+):([^:]+):(\S+)`)
+
+// listener is one of several listeners for clients.
+type listener struct{ name, protocol, address string }
+
 // child is a broker that ends when its standard input closes, and therefore with this process.
 type child struct {
 	address, control string
 	registryURL      string
+	listeners        []listener
 	warnings         []string
 	process          *os.Process
 	stdin            io.Closer
@@ -87,6 +93,9 @@ func startChild(ctx context.Context, binary string, args []string) (*child, erro
 		return nil, err
 	}
 	c.address, c.control, c.registryURL = ready[1], ready[2], ready[3]
+	for _, field := range listenerField.FindAllStringSubmatch(lines.Text(), -1) {
+		c.listeners = append(c.listeners, listener{name: field[1], protocol: field[2], address: field[3]})
+	}
 	// A proxy with credentials makes up a token, unless it has inherited one.
 	if ready[4] != "" {
 		c.token = ready[4]

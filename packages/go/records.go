@@ -43,6 +43,15 @@ type NewRecord struct {
 	Headers    []Header
 }
 
+// Filter narrows the records that [Broker.Records] counts and returns.
+type Filter struct{ field, text string }
+
+// WithKey selects the records that have exactly this key.
+func WithKey(key string) Filter { return Filter{"key", key} }
+
+// Containing selects the records whose value, or its decoded JSON, contains this text.
+func Containing(text string) Filter { return Filter{"contains", text} }
+
 // Values returns a record without a key for each value.
 func Values(values ...string) []NewRecord {
 	records := make([]NewRecord, len(values))
@@ -70,12 +79,15 @@ func (b *Broker) Produce(ctx context.Context, topic string, records []NewRecord)
 
 // Records returns a topic's committed records, by partition and offset, once there are at least count. It waits until
 // shortly before the context's deadline, for 10 seconds without one, and for 100 at most.
-func (b *Broker) Records(ctx context.Context, topic string, count int) ([]Record, error) {
+func (b *Broker) Records(ctx context.Context, topic string, count int, filters ...Filter) ([]Record, error) {
 	wait := 10 * time.Second
 	if deadline, ok := ctx.Deadline(); ok {
 		wait = min(max(time.Until(deadline)*9/10, 0), 100*time.Second)
 	}
 	query := fmt.Sprintf("topic=%s&all=true&count=%d&timeout_ms=%d", url.QueryEscape(topic), count, wait.Milliseconds())
+	for _, filter := range filters {
+		query += "&" + filter.field + "=" + url.QueryEscape(filter.text)
+	}
 	result, err := call[struct{ Records []shownRecord }](ctx, b, http.MethodGet, "/records?"+query, nil)
 	var records []Record
 	for _, shown := range result.Records {

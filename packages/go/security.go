@@ -56,6 +56,13 @@ func (b *Broker) ClientConfig() (ClientConfig, error) { return b.ClientConfigFor
 // ClientConfigFor is like [Broker.ClientConfig], for the user with this name.
 func (b *Broker) ClientConfigFor(user string) (ClientConfig, error) {
 	config := ClientConfig{Brokers: b.Brokers()}
+	if len(b.child.listeners) > 0 {
+		address, err := b.security.chooseAddress(b.child.listeners)
+		if err != nil {
+			return ClientConfig{}, err
+		}
+		config.Brokers = strings.Split(address, ",")
+	}
 	if directory := b.Certificates(); directory != "" {
 		path, roots := filepath.Join(directory, "ca.pem"), x509.NewCertPool()
 		authority, err := os.ReadFile(path)
@@ -113,6 +120,26 @@ func (s *security) close() {
 		// A directory that stays behind must not fail a test.
 		_ = os.RemoveAll(s.certificates)
 	}
+}
+
+// chooseAddress returns the address of the first listener whose protocol fits the clients' settings.
+func (s *security) chooseAddress(listeners []listener) (string, error) {
+	protocol := "PLAINTEXT"
+	if s.certificates != "" {
+		protocol = "SSL"
+	}
+	if s.sasl != "" {
+		protocol = "SASL_" + protocol
+	}
+	var found []string
+	for _, listener := range listeners {
+		if listener.protocol == protocol {
+			return listener.address, nil
+		}
+		found = append(found, listener.name+" has "+listener.protocol)
+	}
+	return "", fmt.Errorf("the options TLS and SASL imply %s, but no listener has that protocol: %s",
+		protocol, strings.Join(found, ", "))
 }
 
 func (s *security) withLogin(config ClientConfig, name string) (ClientConfig, error) {

@@ -2,8 +2,8 @@ package bellwether
 
 import (
 	"context"
-	"strings"
 	"testing"
+	"time"
 )
 
 // TestBroker is a broker whose calls end the test if they fail. Other goroutines must use the embedded Broker.
@@ -18,8 +18,9 @@ func New(t testing.TB, options Options) *TestBroker {
 	broker, err := start(context.Background(), options, &t)
 	b := &TestBroker{broker, t}
 	b.must(err)
+	explain := broker.watch(t, time.Time{})
 	t.Cleanup(func() {
-		broker.explain(t)
+		explain()
 		if err := broker.Stop(); err != nil {
 			t.Errorf("bellwether: %v", err)
 		}
@@ -32,25 +33,16 @@ func New(t testing.TB, options Options) *TestBroker {
 func (b *Broker) For(t testing.TB) *TestBroker {
 	b.turn.Lock()
 	owner := b.test.Swap(&t)
+	explain := b.watch(t, time.Now())
 	t.Cleanup(func() {
 		defer b.turn.Unlock()
 		defer b.test.Store(owner)
-		b.explain(t)
+		explain()
 		if err := b.Reset(context.Background()); err != nil {
 			t.Errorf("bellwether: %v", err)
 		}
 	})
 	return &TestBroker{b, t}
-}
-
-// explain shows what happened in Kafka if the test has failed.
-func (b *Broker) explain(t testing.TB) {
-	if !t.Failed() {
-		return
-	}
-	if lines, _ := b.Timeline(context.Background()); len(lines) > 0 {
-		t.Logf("Kafka time line:\n%s", strings.Join(lines, "\n"))
-	}
 }
 
 // ClientConfig calls [Broker.ClientConfig].
@@ -134,9 +126,9 @@ func (b *TestBroker) Produce(topic string, records []NewRecord) {
 }
 
 // Records calls [Broker.Records].
-func (b *TestBroker) Records(topic string, count int) []Record {
+func (b *TestBroker) Records(topic string, count int, filters ...Filter) []Record {
 	b.t.Helper()
-	result, err := b.Broker.Records(context.Background(), topic, count)
+	result, err := b.Broker.Records(context.Background(), topic, count, filters...)
 	b.must(err)
 	return result
 }
@@ -153,6 +145,14 @@ func (b *TestBroker) Requests() []map[string]any {
 func (b *TestBroker) Timeline() []string {
 	b.t.Helper()
 	result, err := b.Broker.Timeline(context.Background())
+	b.must(err)
+	return result
+}
+
+// Report calls [Broker.Report].
+func (b *TestBroker) Report() string {
+	b.t.Helper()
+	result, err := b.Broker.Report(context.Background())
 	b.must(err)
 	return result
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"runtime"
 	"strings"
@@ -67,6 +68,15 @@ func TestAWaitDoesNotBlockOtherGoroutines(t *testing.T) {
 	equal(t, refusal.Status, 504)
 	kafka.Topic(bw.Topic{Name: "late", Partitions: 2, Configs: map[string]string{"retention.ms": "1000"}})
 	equal(t, <-waiting, nil)
+}
+
+func TestSeededRecordsAreFoundByKeyAndText(t *testing.T) {
+	seed := filepath.Join(t.TempDir(), "seed.yaml")
+	records := "[{key: a&b, value: paid in full}, {key: a&b, value: open}, {key: a&bc, value: paid in full}]"
+	equal(t, os.WriteFile(seed, []byte("topics: [{name: orders, records: "+records+"}]"), 0o600), nil)
+	found := bw.New(t, bw.Options{SeedFile: seed}).Records("orders", 1, bw.WithKey("a&b"), bw.Containing("d in f"))
+	equal(t, len(found), 1)
+	equal(t, found[0].Offset, 0)
 }
 
 func TestErrorsHaveTheBrokersText(t *testing.T) {

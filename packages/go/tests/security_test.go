@@ -50,6 +50,22 @@ func TestATokenNamesAnyUserAndOwnCertificatesStay(t *testing.T) {
 	equal(t, err, nil)
 }
 
+func TestAClientsSettingsNameTheListenerThatFits(t *testing.T) {
+	twoListeners := func(firstProtocol string) map[string]string {
+		return map[string]string{
+			"listeners":                      "FIRST://127.0.0.1:0,SECOND://127.0.0.1:0",
+			"listener.security.protocol.map": "FIRST:" + firstProtocol + ",SECOND:SASL_PLAINTEXT",
+			"inter.broker.listener.name":     "FIRST",
+		}
+	}
+	users := []bw.User{{Name: "app", Password: "secret"}}
+	kafka := bw.New(t, bw.Options{Configs: twoListeners("PLAINTEXT"), SASL: "PLAIN", Users: users})
+	equal(t, kafka.ClientConfig().Brokers[0], kafka.Listeners()["SECOND"][0])
+	unfit := bw.Options{Configs: twoListeners("SSL"), TLS: true, SASL: "PLAIN", Users: users}
+	_, err := bw.New(t, unfit).Broker.ClientConfig()
+	contains(t, err, "imply SASL_SSL, but no listener has that protocol: FIRST has")
+}
+
 func TestAProxyWithALoginGetsAToken(t *testing.T) {
 	login := filepath.Join(t.TempDir(), "login.properties")
 	settings := "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.username=app\nsasl.password=secret\n"

@@ -83,7 +83,7 @@ func TestASkipAfterAFaultFailsTheSweep(t *testing.T) {
 	equal(t, strings.Contains(failed.text, "the test was skipped"), true)
 }
 
-func TestAFailedTestShowsTheTimeLine(t *testing.T) {
+func TestAFailedTestShowsTheReport(t *testing.T) {
 	failed := &watched{TB: t}
 	kafka := bw.New(failed, bw.Options{Topics: []string{"orders"}, Verify: true})
 	kafka.Fault(bw.Drop().API("Produce").After().Times(1))

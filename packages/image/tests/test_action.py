@@ -255,7 +255,10 @@ def samples(language: str) -> list[str]:
 
 
 def run_workflow(job: Job, workflow: str, download: Path) -> None:
+    """Runs the steps of a job that passes."""
     for step in yaml.safe_load(workflow)["jobs"]["test"]["steps"]:
+        if step.get("if") == "failure()":
+            continue
         if "run" in step:
             job.run(step["run"])
         elif not step["uses"].startswith("actions/"):
@@ -273,6 +276,22 @@ def test_the_manuals_job_with_a_package(job: Job, download: Path) -> None:
 def test_the_manuals_job_with_one_broker(job: Job, download: Path) -> None:
     run_workflow(job, samples("yaml")[1], download)
     job.run("bellwether fault records --topic orders | grep one")
+    after_failure = yaml.safe_load(samples("yaml")[1])["jobs"]["test"]["steps"][-1]
+    assert after_failure["if"] == "failure()"
+    job.run(f"{after_failure['run']} >report.txt")
+    assert "value one" in (job.workspace / "report.txt").read_text()
+
+
+@pytest.mark.skipif(not shutil.which("jq"), reason="the job needs jq")
+def test_the_manuals_gitlab_job_prints_the_report_only_if_it_fails(job: Job, binary: Path) -> None:
+    outputs = job.use(ACTION, {"binary": str(binary), "listen": "127.0.0.1:0", "args": "--topic orders"})
+    gitlab_job = yaml.safe_load(samples("yaml")[2])["test"]
+    job.run(gitlab_job["script"])
+    after_script = gitlab_job["after_script"].replace("kafka:9090", outputs["control"])
+    for status in ["success", "failed"]:
+        job.run(f"exec >{status}.txt\n{after_script}", {"CI_JOB_STATUS": status})
+    assert (job.workspace / "success.txt").read_text() == ""
+    assert "value one" in (job.workspace / "failed.txt").read_text()
 
 
 def test_the_manuals_script_for_any_other_ci(job: Job, download: Path) -> None:

@@ -6,6 +6,7 @@ import { Child } from "./child.js";
 import { exchange } from "./control.js";
 import { BellwetherError, ControlError, VerdictError, warn } from "./errors.js";
 import type { Conditions, Fault, Faults } from "./faults.js";
+import { Explainer } from "./report.js";
 import { parseAcl, parseProblems, parseRecord } from "./responses.js";
 import type { ShownAcl, ShownProblems, ShownRecord } from "./responses.js";
 import { Security } from "./security.js";
@@ -18,6 +19,8 @@ import type {
   Options,
   Problem,
   ProduceOptions,
+  RecordsOptions,
+  TestContext,
   TopicOptions,
   Verdict,
 } from "./types.js";
@@ -26,13 +29,16 @@ interface Warned {
   warnings?: string[];
 }
 
+/** @internal The brokers that have not been stopped. */
+export const started = new Set<Broker>();
+
 /** Starts a broker on free ports, and resolves when clients can connect. */
 export async function start(options: Options = {}): Promise<Broker> {
   const { nodes = 1, topics = [], configs = {}, verify = false, proxy, args = [], binary, ...others } = options;
-  const { schemaRegistry, tls, sasl, users, ...rest } = others;
+  const { seedFile, schemaRegistry, tls, sasl, users, ...rest } = others;
   const [unknown] = Object.keys(rest);
   if (unknown) {
-    const known = "nodes, topics, configs, verify, schemaRegistry, tls, sasl, users, proxy, args or binary";
+    const known = "nodes, topics, seedFile, configs, verify, schemaRegistry, tls, sasl, users, proxy, args or binary";
     throw new TypeError(`unknown option '${unknown}': expected ${known}`);
   }
   const command = proxy === undefined ? ["broker"] : ["proxy", `--bootstrap=${proxy}`];
@@ -40,12 +46,15 @@ export async function start(options: Options = {}): Promise<Broker> {
   if (nodes !== 1) command.push(`--nodes=${nodes}`, "--test-cluster");
   if (verify) command.push("--verify");
   if (schemaRegistry) command.push("--schema-registry=127.0.0.1:0");
+  if (seedFile !== undefined) command.push(`--seed-file=${seedFile}`);
   command.push(...topics.map((topic) => `--topic=${topic}`));
   command.push(...Object.entries(configs).map(([name, value]) => `-c${name}=${value}`));
   const security = new Security(tls, sasl, users);
   try {
     const child = new Child(binary, [...command, ...security.arguments(proxy !== undefined), ...args]);
-    return new Broker(child, await child.ready(), security, verify);
+    const broker = new Broker(child, await child.ready(), security, verify);
+    started.add(broker);
+    return broker;
   } catch (error) {
     security.close();
     throw error;
@@ -58,6 +67,8 @@ export class Broker {
   readonly address: string;
   /** The same as a list, with HOST:PORT for each node. */
   readonly brokers: string[];
+  /** The same list for each listener, by its name. Empty unless there are several. */
+  readonly listeners: Record<string, string[]>;
   /** The control address, HOST:PORT, for a browser or `bellwether fault`. */
   readonly control: string;
   /** The id of the child process. */
@@ -66,6 +77,7 @@ export class Broker {
   readonly certificates: string | undefined;
   readonly #child: Child;
   readonly #security: Security;
+  readonly #explainer = new Explainer(this);
   readonly #warnedFaults = new Set<string>();
   #hasFaults = false;
   #verify: boolean;
@@ -74,6 +86,7 @@ export class Broker {
   constructor(child: Child, ready: Pick<Broker, "address" | "control" | "pid">, security: Security, verify: boolean) {
     this.address = ready.address;
     this.brokers = ready.address.split(",");
+    this.listeners = Object.fromEntries(child.listeners.map(({ name, address }) => [name, address.split(",")]));
     this.control = ready.control;
     this.pid = ready.pid;
     this.certificates = security.certificates;
@@ -91,12 +104,12 @@ export class Broker {
 
   /** Returns KafkaJS's settings for the address, TLS and the login of a user, by default the first. */
   kafkaJSConfig(user?: string): KafkaJSConfig {
-    return { brokers: [...this.brokers], ...this.#security.forKafkaJS(user) };
+    return { brokers: this.#addressForClients().split(","), ...this.#security.forKafkaJS(user) };
   }
 
   /** Returns the same settings for clients that are built on librdkafka. */
   librdkafkaConfig(user?: string): LibrdkafkaConfig {
-    return { "bootstrap.servers": this.address, ...this.#security.forLibrdkafka(user) };
+    return { "bootstrap.servers": this.#addressForClients(), ...this.#security.forLibrdkafka(user) };
   }
 
   /** Injects a fault, and resolves when it is in effect. */
@@ -140,9 +153,13 @@ export class Broker {
   }
 
   /** Resolves to a topic's committed records, by partition and offset, once there are at least `count`. */
-  async records(topic: string, { count = 0, timeoutMs = 10_000 } = {}): Promise<KafkaRecord[]> {
-    const query = `topic=${encodeURIComponent(topic)}&all=true&count=${count}&timeout_ms=${timeoutMs}`;
-    const result = await this.#call<{ records: ShownRecord[] }>("GET", `/records?${query}`, undefined, timeoutMs);
+  async records(topic: string, options: RecordsOptions = {}): Promise<KafkaRecord[]> {
+    const { count = 0, key, contains, timeoutMs = 10_000 } = options;
+    const query = new URLSearchParams({ topic, all: "true", count: String(count), timeout_ms: String(timeoutMs) });
+    if (key !== undefined) query.set("key", key);
+    if (contains !== undefined) query.set("contains", contains);
+    const path = `/records?${query.toString()}`;
+    const result = await this.#call<{ records: ShownRecord[] }>("GET", path, undefined, timeoutMs);
     return result.records.map(parseRecord);
   }
 
@@ -156,21 +173,23 @@ export class Broker {
     return (await this.#call<{ timeline: string[] }>("GET", "/timeline")).timeline;
   }
 
-  /** Runs a test. If it throws an Error, the time line is added to that. */
-  async explain<Result>(test: () => Result): Promise<Awaited<Result>> {
-    try {
-      return await test();
-    } catch (error) {
-      const lines = await this.timeline().catch(() => []);
-      if (error instanceof Error && lines.length > 0) {
-        // Some runners print the message, and others the stack. Neither is writable in every Error.
-        const { message, stack = "" } = error;
-        const longer = [message, "Kafka time line:", ...lines].join("\n");
-        Reflect.set(error, "message", longer);
-        Reflect.set(error, "stack", stack.replace(message, () => longer));
-      }
-      throw error;
-    }
+  /** Explains a failed test, with the likely cause first. `sinceMs`, in ms since 1970, leaves out the past. */
+  async report({ sinceMs }: { sinceMs?: number } = {}): Promise<string> {
+    const query = sinceMs === undefined ? "" : `?since_ms=${sinceMs}`;
+    return (await this.#call<{ report: string[] }>("GET", `/timeline${query}`)).report.join("\n");
+  }
+
+  /**
+   * Runs a test. If it throws an Error, the report is added to that. If the runner times it out, the next `reset` or
+   * `stop` prints the report.
+   */
+  explain<Result>(test: () => Result): Promise<Awaited<Result>> {
+    return this.#explainer.run(test);
+  }
+
+  /** For `afterEach` of node:test, before a reset: shows the report if the test has failed or timed out. */
+  reportIfFailed(test: TestContext): Promise<void> {
+    return this.#explainer.afterTest(test);
   }
 
   /** Lists what has gone wrong for the clients. Needs `verify` or `proxy`. */
@@ -217,6 +236,7 @@ export class Broker {
 
   /** Clears all faults and empties the cluster, then creates the topics of `start` and these. */
   async reset(topics: readonly string[] = []): Promise<void> {
+    await this.#explainer.beforeEmptying();
     try {
       await this.#check();
     } finally {
@@ -226,6 +246,8 @@ export class Broker {
 
   /** Ends the child process. Further stops do nothing. */
   async stop(): Promise<void> {
+    await this.#explainer.beforeEmptying();
+    started.delete(this);
     try {
       await this.#check();
     } finally {
@@ -239,6 +261,11 @@ export class Broker {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
+  }
+
+  #addressForClients(): string {
+    const { listeners } = this.#child;
+    return listeners.length > 0 ? this.#security.chooseAddress(listeners) : this.address;
   }
 
   async #check(): Promise<void> {

@@ -15,12 +15,21 @@ const START_MS = 60_000;
 const STOP_MS = 10_000;
 const LOG_BYTES = 64 * 1024;
 
+/** One of several listeners for clients. */
+export interface Listener {
+  name: string;
+  protocol: string;
+  address: string;
+}
+
 /** A broker that ends when its standard input closes, and therefore with this process. */
 export class Child {
   /** The control token, or "". The child keeps the one that it inherits, even if the variable changes. */
   token = controlToken(StartError);
   /** Known once the broker is ready, if it has a Schema Registry. */
   schemaRegistryUrl: string | undefined;
+  /** Known once the broker is ready, if it has several. */
+  listeners: Listener[] = [];
   readonly #binary: string;
   readonly #process: ChildProcess;
   readonly #ended: Promise<void>;
@@ -64,6 +73,8 @@ export class Child {
     for (const [warning] of output.matchAll(/(?<=^ WARN ).*/gm)) warn(warning);
     const [, address, control] = /^ready bootstrap=(\S+) .*control=(\S+)/m.exec(output) ?? [];
     this.schemaRegistryUrl = /^ready .* schema-registry=(\S+)/m.exec(output)?.[1];
+    const listeners = /^ready .*/m.exec(output)?.[0].matchAll(/ listener=([^:]+):([^:]+):(\S+)/g) ?? [];
+    this.listeners = [...listeners].map(([, name = "", protocol = "", address = ""]) => ({ name, protocol, address }));
     // A proxy with credentials makes up a token, unless it has inherited one.
     this.token = /^ready .* token=(\S+)/m.exec(output)?.[1] ?? this.token;
     const version = /^ready .* version=(\S+)/m.exec(output)?.[1];

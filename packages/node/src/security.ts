@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 
+import type { Listener } from "./child.js";
 import { BellwetherError } from "./errors.js";
 import type { KafkaJSConfig, LibrdkafkaConfig, Options } from "./types.js";
 
@@ -44,6 +45,15 @@ export class Security {
 
   close(): void {
     if (this.#isTemporary && this.certificates) remove(this.certificates);
+  }
+
+  /** The address of the first listener whose protocol fits the clients' settings. */
+  chooseAddress(listeners: readonly Listener[]): string {
+    const wanted = (this.#mechanism ? "SASL_" : "") + (this.certificates ? "SSL" : "PLAINTEXT");
+    const listener = listeners.find(({ protocol }) => protocol === wanted);
+    if (listener) return listener.address;
+    const found = listeners.map(({ name, protocol }) => `${name} has ${protocol}`).join(", ");
+    throw new BellwetherError(`the options tls and sasl imply ${wanted}, but no listener has that protocol: ${found}`);
   }
 
   forKafkaJS(user?: string): Omit<KafkaJSConfig, "brokers"> {

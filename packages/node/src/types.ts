@@ -10,6 +10,8 @@ export interface Options {
   nodes?: number;
   /** Topics that exist at the start and after each reset, each as NAME[:PARTITIONS[:REPLICAS]]. */
   topics?: readonly string[];
+  /** The path of a file of topics, schemas, records and offsets that exist at the start and after each reset. */
+  seedFile?: string;
   /** Broker configurations. */
   configs?: Configs;
   /** Checks the broker's guarantees. `reset` and `stop` then throw a VerdictError if the verdict is bad. */
@@ -100,6 +102,25 @@ export interface ProduceOptions {
   partition?: number;
   /** The headers of each record. A list can repeat a key. */
   headers?: Readonly<Record<string, Data>> | { key: string; value: Data }[];
+}
+
+export interface RecordsOptions {
+  /** The number of records to wait for, by default 0. */
+  count?: number;
+  /** Only records with exactly this key count. */
+  key?: string;
+  /** Only records count whose value, or its decoded JSON, contains this text. */
+  contains?: string;
+  /** By default 10 seconds. */
+  timeoutMs?: number;
+}
+
+/** What node:test passes to `afterEach`. It has the test's result from Node.js 20.12 on. */
+export interface TestContext {
+  readonly name: string;
+  readonly passed?: boolean;
+  readonly error?: { cause?: unknown } | null;
+  diagnostic?(message: string): void;
 }
 
 /** A record of a topic. */

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
-import { execFileSync, execSync } from "node:child_process";
+import { execFileSync, execSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import process, { env, execPath, platform } from "node:process";
-import { setImmediate } from "node:timers/promises";
+import { setImmediate, setTimeout } from "node:timers/promises";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { start, StartError } from "bellwether";
@@ -171,6 +172,57 @@ test("the settings for librdkafka have the first user and certificates that end 
   assert.throws(() => kafka.librdkafkaConfig("nobody"), /no user 'nobody'/);
   await kafka.stop();
   assert.equal(existsSync(String(kafka.certificates)), false);
+});
+
+test("a client's settings name the listener that fits", async (t) => {
+  /** @param {string} firstProtocol */
+  const twoListeners = (firstProtocol) => ({
+    listeners: "FIRST://127.0.0.1:0,SECOND://127.0.0.1:0",
+    "listener.security.protocol.map": `FIRST:${firstProtocol},SECOND:SASL_PLAINTEXT`,
+    "inter.broker.listener.name": "FIRST",
+  });
+  const kafka = await start({ configs: twoListeners("PLAINTEXT"), sasl: "PLAIN", users: { app: "secret" } });
+  const unfit = await start({ configs: twoListeners("SSL"), tls: true, sasl: "PLAIN", users: { app: "secret" } });
+  t.after(() => Promise.all([kafka.stop(), unfit.stop()]));
+  assert.deepEqual(kafka.kafkaJSConfig().brokers, kafka.listeners.SECOND);
+  assert.deepEqual([kafka.librdkafkaConfig()["bootstrap.servers"]], kafka.listeners.SECOND);
+  assert.throws(() => unfit.kafkaJSConfig(), /imply SASL_SSL, but no listener has that protocol: FIRST has/);
+});
+
+test("seeded records are found by key and text", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "bellwether-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const seedFile = join(folder, "seed.yaml");
+  const records = "[{key: a&b, value: paid in full}, {key: a&b, value: open}, {key: a&bc, value: paid in full}]";
+  writeFileSync(seedFile, `topics: [{name: orders, records: ${records}}]`);
+  const kafka = await start({ seedFile });
+  t.after(() => kafka.stop());
+  const found = await kafka.records("orders", { count: 1, key: "a&b", contains: "d in f" });
+  assert.deepEqual(found.map(({ offset }) => offset), [0]);
+});
+
+// Without the variable of this runner, the tests that fail on purpose print their own results.
+const ownRunner = { ...env, NODE_TEST_CONTEXT: undefined };
+
+for (const way of ["hook", "wrapper"]) {
+  test(`a test that times out shows the report, with the ${way}`, () => {
+    const { stdout, stderr } = spawnSync(execPath, ["timed-out.mjs", way], { env: ownRunner, encoding: "utf8" });
+    assert.match(stdout, /timed out after/);
+    assert.match(stdout + stderr, /Kafka report:[^]*fault 1: drop/);
+    assert.equal((stdout + stderr).split("Kafka report:").length, 2);
+  });
+}
+
+test("BELLWETHER_KEEP keeps the broker as it is until Ctrl-C", async (t) => {
+  const run = spawn(execPath, ["timed-out.mjs", "hook"], { env: { ...ownRunner, BELLWETHER_KEEP: "1" } });
+  const ended = once(run, "exit");
+  t.after(() => run.kill("SIGKILL"));
+  const shown = String(await Promise.race([once(run.stderr, "data"), ended]));
+  const [, page] = /Kafka report:[^]*(http:\S+) until/.exec(shown) ?? assert.fail(shown);
+  await setTimeout(200);
+  assert.match(await (await globalThis.fetch(`${page}faults`)).text(), /invoices/);
+  run.kill("SIGINT");
+  assert.deepEqual(await ended, [null, "SIGINT"]);
 });
 
 test("a proxy with a login gets a token", async (t) => {

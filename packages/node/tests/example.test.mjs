@@ -3,6 +3,7 @@ import { start } from "bellwether";
 import { Kafka } from "kafkajs";
 
 const kafka = await start({ topics: ["orders"] });
+afterEach((t) => kafka.reportIfFailed(t));
 afterEach(() => kafka.reset());
 after(() => kafka.stop());
 

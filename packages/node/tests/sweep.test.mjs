@@ -39,12 +39,12 @@ test("a sweep that only writes input fails", async () => {
   await assert.rejects(sweep({ ...options, inputs: ["orders"] }, write), SweepError);
 });
 
-test("a failed test shows the time line, and the verdict names the record", async (t) => {
+test("a failed test shows the report, and the verdict names the record", async (t) => {
   const kafka = await start({ ...options, verify: true });
   t.after(() => kafka.stop());
   await kafka.fault("drop", { api: "Produce", when: "after", times: 1 });
   const failed = kafka.explain(async () => assert.equal(await write(kafka), 1));
-  await assert.rejects(failed, /Kafka time line:\n.*fault 1: drop.*\n.*shop: Produce orders-0@0/);
+  await assert.rejects(failed, /Kafka report:\n[^]*fault 1: drop[^]*shop: Produce orders-0@0/);
   const [found] = await kafka.application();
   assert.deepEqual([found?.kind, found?.clientId, found?.offset, found?.key], ["appended-twice", "shop", 1, "k"]);
   assert.deepEqual((await kafka.verdict()).application, [found]);

@@ -57,6 +57,19 @@ def test_brokers_are_replaced_and_their_number_is_limited(pytester: pytest.Pytes
     pytester.runpytest().assert_outcomes(passed=8)
 
 
+def test_seeded_records_are_found_by_key_and_text(pytester: pytest.Pytester) -> None:
+    records = "[{key: a&b, value: paid in full}, {key: a&b, value: open}, {key: a&bc, value: paid in full}]"
+    pytester.makefile(".yaml", seed=f"topics: [{{name: orders, records: {records}}}]")
+    pytester.makepyfile("""
+        import pytest
+
+        @pytest.mark.kafka(seed_file="seed.yaml")
+        def test(kafka):
+            assert [record.offset for record in kafka.records("orders", 1, key="a&b", contains="d in f")] == [0]
+    """)
+    pytester.runpytest().assert_outcomes(passed=1)
+
+
 def test_a_misspelt_marker_is_an_error(pytester: pytest.Pytester) -> None:
     pytester.makepyfile("import pytest\n@pytest.mark.kafka(node=3)\ndef test(kafka): pass")
     result = pytester.runpytest("--strict-markers")

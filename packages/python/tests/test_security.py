@@ -10,7 +10,7 @@ import pytest
 from confluent_kafka import KafkaError, Producer
 
 import bellwether
-from bellwether import Broker
+from bellwether import BellwetherError, Broker
 
 pytest_plugins = ["pytester"]
 
@@ -103,3 +103,24 @@ def test_calls_carry_the_control_token(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("BELLWETHER_CONTROL_TOKEN", "sec\nret")
     with pytest.raises(bellwether.StartError, match=r"^BELLWETHER_CONTROL_TOKEN must be printable ASCII$"):
         bellwether.start()
+
+
+def two_listeners(first_protocol: str) -> dict[str, str]:
+    return {
+        "listeners": "FIRST://127.0.0.1:0,SECOND://127.0.0.1:0",
+        "listener.security.protocol.map": f"FIRST:{first_protocol},SECOND:SASL_PLAINTEXT",
+        "inter.broker.listener.name": "FIRST",
+    }
+
+
+def test_a_clients_settings_name_the_listener_that_fits() -> None:
+    with bellwether.start(configs=two_listeners("PLAINTEXT"), sasl="PLAIN", users=USERS, topics=["orders"]) as kafka:
+        assert list(kafka.listeners) == ["FIRST", "SECOND"]
+        assert kafka.client_config()["bootstrap.servers"] == kafka.listeners["SECOND"]
+        assert write(kafka.client_config()) == []
+
+
+def test_no_listener_fits_a_clients_settings() -> None:
+    kafka = bellwether.start(configs=two_listeners("SSL"), tls=True, sasl="PLAIN", users=USERS)
+    with kafka, pytest.raises(BellwetherError, match="imply SASL_SSL, but no listener has that protocol: FIRST has"):
+        kafka.client_config()

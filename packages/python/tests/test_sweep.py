@@ -1,6 +1,7 @@
 """Sweeps, and what a failed test shows."""
 
 import re
+import sys
 
 import pytest
 
@@ -131,10 +132,65 @@ def test_a_sweep_reports_its_test_once(pytester: pytest.Pytester, monkeypatch: p
     pytester.runpytest("-k", "test_strict").stdout.fnmatch_lines(["1 schedule in 1 run,*1 failed*"])
 
 
+SUBTESTS = """
+import unittest
+
+@pytest.mark.kafka(sweep=True)
+def test_fixture(kafka, subtests):
+    with subtests.test("skipped"):
+        pytest.skip()
+    with subtests.test("written once"):
+        assert write(kafka) == 1
+
+@pytest.mark.kafka(sweep=True)
+class TestUnittest(unittest.TestCase):
+    @pytest.fixture(autouse=True)
+    def broker(self, kafka):
+        self.kafka = kafka
+
+    def test_method(self):
+        with self.subTest("written once"):
+            assert write(self.kafka) == 1
+"""
+
+
+@pytest.mark.parametrize("test", ["test_fixture", "test_method"])
+def test_a_sweep_sees_a_failed_subtest(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch, test: str) -> None:
+    pytester.makepyfile(TESTS + SUBTESTS)
+    monkeypatch.setenv("BELLWETHER_SCHEDULE", "shop:Produce:orders:1:lost-answer")
+    result = pytester.runpytest("-k", test)
+    assert result.parseoutcomes()["failed"] == 1
+    result.stdout.fnmatch_lines(["FAILED when the 1st Produce to orders*", "*assert 2 == 1*"])
+
+
+TIMED = """
+import signal
+
+@pytest.mark.kafka(sweep=True)
+@pytest.mark.timeout(600, method="signal")
+def test_timed(kafka):
+    assert signal.getitimer(signal.ITIMER_REAL)[0] > 300
+    # As if this run took half of the limit.
+    signal.setitimer(signal.ITIMER_REAL, 300)
+    write(kafka)
+"""
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows has no SIGALRM")
+def test_each_run_of_a_sweep_has_the_whole_time_limit(
+    pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    pytester.makepyfile(TESTS + TIMED)
+    monkeypatch.setenv("BELLWETHER_SCHEDULE", "shop:Produce:orders:1:refused")
+    pytester.runpytest_subprocess("-k", "test_timed").assert_outcomes(passed=1)
+
+
 def test_the_plugin_does_not_break_a_pytest_before_7(pytester: pytest.Pytester) -> None:
     pytester.makepyfile("def test_sum():\n    assert 1 + 1 == 2")
     # Without -q, it prints its folder in the system's encoding, and pytester reads that as UTF-8.
-    result = pytester.runpython_c("import pytest; del pytest.StashKey; raise SystemExit(pytest.main(['-q']))")
+    # pytest-timeout itself needs pytest 7.
+    script = "import pytest; del pytest.StashKey; raise SystemExit(pytest.main(['-q', '-pno:timeout']))"
+    result = pytester.runpython_c(script)
     result.assert_outcomes(passed=1)
 
 
@@ -145,7 +201,7 @@ def test_the_option_passes_over_a_test_without_clients(pytester: pytest.Pytester
     result.stdout.fnmatch_lines(["*not swept: the test never talks to the broker*"])
 
 
-def test_a_failed_test_shows_the_time_line(pytester: pytest.Pytester) -> None:
+def test_a_failed_test_shows_the_faults_in_its_report(pytester: pytest.Pytester) -> None:
     pytester.makepyfile(TESTS)
-    lines = ["*Kafka time line*", "*fault 1: drop*", "*shop: Produce orders-0@0: it took effect, but got no response*"]
+    lines = ["*Kafka report*", "*fault 1: drop*", "*shop: Produce orders-0@0: it took effect, but got no response*"]
     pytester.runpytest("-k", "test_own_fault").stdout.fnmatch_lines(lines)

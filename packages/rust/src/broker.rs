@@ -1,32 +1,30 @@
 //! A running broker, and the calls to its control address.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsString;
 use std::fmt;
-use std::future::poll_fn;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError, mpsc};
-use std::task::{Poll, Waker};
-use std::time::Duration;
+use std::sync::{Mutex, PoisonError};
+use std::time::UNIX_EPOCH;
 
 use serde_json::{Value, json};
 
 use crate::child::{Child, default_binary, warn};
+use crate::control::{exchange, in_thread, refusal};
 use crate::security::{self, Directory, Security, User};
 use crate::{Acl, Error, Fault, Injected, Problem, Topic, Until, Verdict, responses};
 
-/// The broker limits each call itself. This timeout only matters if its process is frozen.
-const RESPOND_WITHIN: Duration = Duration::from_secs(120);
-
 /// A Kafka cluster in a child process. Threads may share it. Dropping it stops it.
 pub struct Broker {
-    child: Child,
+    pub(crate) child: Child,
     /// Declared after `child`, so that the certificates are removed only after the process has ended.
     security: Security,
     verify: bool,
     has_faults: AtomicBool,
     has_timed_out: AtomicBool,
+    last_call_timed_out: AtomicBool,
     /// The ids of the faults whose warning has been shown.
     warned_faults: Mutex<BTreeSet<u64>>,
 }
@@ -38,6 +36,7 @@ pub struct Builder {
     pub(crate) nodes: Option<u16>,
     verify: bool,
     schema_registry: bool,
+    seed_file: Option<PathBuf>,
     security: security::Options,
     proxy: Option<String>,
     args: Vec<String>,
@@ -53,6 +52,11 @@ impl Builder {
     /// Adds a topic that exists at the start and after each reset, as `NAME[:PARTITIONS[:REPLICAS]]`.
     pub fn topic(self, topic: &str) -> Self {
         self.arg(format!("--topic={topic}"))
+    }
+
+    /// Sets a file of topics, schemas, records and offsets that exist at the start and after each reset.
+    pub fn seed_file(self, path: impl Into<PathBuf>) -> Self {
+        Self { seed_file: Some(path.into()), ..self }
     }
 
     /// Sets a broker configuration, by Kafka's name.
@@ -122,12 +126,23 @@ impl Builder {
             command.arg(format!("--nodes={nodes}")).arg("--test-cluster");
         }
         command.args(self.schema_registry.then_some("--schema-registry=127.0.0.1:0"));
+        if let Some(path) = &self.seed_file {
+            command.arg(OsString::from_iter(["--seed-file=".as_ref(), path.as_os_str()]));
+        }
         command.args(self.verify.then_some("--verify")).args(&self.args);
         let security = Security::new(&self.security)?;
         command.args(security.arguments(self.proxy.is_some()));
         let child = Child::start(command)?;
-        let (has_faults, has_timed_out, warned_faults) = Default::default();
-        Ok(Broker { child, security, verify: self.verify, has_faults, has_timed_out, warned_faults })
+        let (has_faults, has_timed_out, last_call_timed_out, warned_faults) = Default::default();
+        Ok(Broker {
+            child,
+            security,
+            verify: self.verify,
+            has_faults,
+            has_timed_out,
+            last_call_timed_out,
+            warned_faults,
+        })
     }
 }
 
@@ -147,15 +162,20 @@ impl Broker {
         &self.child.address
     }
 
+    /// The value for bootstrap.servers of each listener, by its name. Empty unless there are several.
+    pub fn listeners(&self) -> BTreeMap<&str, &str> {
+        self.child.listeners.iter().map(|listener| (listener.name.as_str(), listener.address.as_str())).collect()
+    }
+
     /// The settings of librdkafka for the address, TLS and the login of the first user. Collect them into the
     /// `ClientConfig` of the crate rdkafka.
     pub fn client_config(&self) -> Result<Vec<(String, String)>, Error> {
-        self.security.client_config(self.address(), None)
+        self.security.client_config(self.address_for_clients()?, None)
     }
 
     /// Like [`Broker::client_config`], for the user with this name.
     pub fn client_config_for(&self, user: &str) -> Result<Vec<(String, String)>, Error> {
-        self.security.client_config(self.address(), Some(user))
+        self.security.client_config(self.address_for_clients()?, Some(user))
     }
 
     /// With TLS, the directory of ca.pem, and of client.pem and client-key.pem.
@@ -265,6 +285,13 @@ impl Broker {
         checked
     }
 
+    fn address_for_clients(&self) -> Result<&str, Error> {
+        match &self.child.listeners[..] {
+            [] => Ok(self.address()),
+            several => self.security.choose_address(several),
+        }
+    }
+
     fn check(&self) -> Result<(), Error> {
         match self.verify.then(|| self.verdict()).transpose()? {
             Some(verdict) if !verdict.ok => Err(Error::Verdict(verdict)),
@@ -304,6 +331,7 @@ impl Broker {
     ) -> Result<T, Error> {
         let failed = |why: String| Error::NoResponse(format!("{method} {path} failed: {why}\n{}", self.log()));
         let (status, text) = response.map_err(|e| failed(e.to_string()))?;
+        self.last_call_timed_out.store(status == 504, Ordering::Relaxed);
         if status != 200 {
             self.has_timed_out.fetch_or(status == 504, Ordering::Relaxed);
             return Err(refusal(status, &text));
@@ -313,58 +341,16 @@ impl Broker {
     }
 }
 
-pub(crate) fn refusal(status: u16, text: &str) -> Error {
-    let json = serde_json::from_str::<Value>(text).unwrap_or_default();
-    Error::Control { status, message: json["error"].as_str().unwrap_or(text).to_owned() }
-}
-
-/// Each call has its own connection, so a wait blocks no other thread.
-pub(crate) fn exchange(
-    control: &str,
-    token: Option<&str>,
-    method: &str,
-    path: &str,
-    body: Option<Value>,
-) -> Result<(u16, String), ureq::Error> {
-    let in_query = path.rsplit_once("&timeout_ms=").and_then(|(_, ms)| ms.parse().ok());
-    let wait =
-        Duration::from_millis(body.as_ref().and_then(|body| body["timeout_ms"].as_u64()).or(in_query).unwrap_or(0));
-    let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
-    let agent = config.timeout_global(Some(RESPOND_WITHIN + wait)).build().new_agent();
-    let mut request = ureq::http::Request::builder().method(method).uri(format!("http://{control}{path}"));
-    if let Some(token) = token {
-        request = request.header("Authorization", format!("Bearer {token}"));
-    }
-    let mut response = match body {
-        Some(body) => agent.run(request.header("Content-Type", "application/json").body(body.to_string())?),
-        None => agent.run(request.body(())?),
-    }?;
-    Ok((response.status().as_u16(), response.body_mut().with_config().read_to_string()?))
-}
-
-/// Does blocking work in a thread of its own, for any runtime.
-async fn in_thread<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
-    let (own, (sender, result)) = (Arc::new(Mutex::new(Waker::noop().clone())), mpsc::channel());
-    let waker = own.clone();
-    std::thread::spawn(move || {
-        let _ = sender.send(work());
-        waker.lock().unwrap_or_else(PoisonError::into_inner).wake_by_ref();
-    });
-    poll_fn(move |context| {
-        own.lock().unwrap_or_else(PoisonError::into_inner).clone_from(context.waker());
-        result.try_recv().map_or(Poll::Pending, Poll::Ready)
-    })
-    .await
-}
-
 impl Drop for Broker {
     fn drop(&mut self) {
-        // Also print the time line after a timeout, because a test that returns an error does not panic. The test
-        // harness shows this output only if the test fails.
-        if (std::thread::panicking() || *self.has_timed_out.get_mut())
-            && let Some(lines) = self.timeline().ok().filter(|lines| !lines.is_empty())
+        // A test that returns an error does not panic, so a timeout also counts. Waiting for Ctrl-C needs more evidence,
+        // because a test may expect a timeout and go on.
+        let has_failed = std::thread::panicking() || *self.last_call_timed_out.get_mut();
+        if (has_failed || *self.has_timed_out.get_mut())
+            && let Some(report) = self.print_report(UNIX_EPOCH)
+            && has_failed
         {
-            eprintln!("Kafka time line:\n{}", lines.join("\n"));
+            self.keep_if_wanted(&report);
         }
         if *self.has_faults.get_mut() {
             // If the broker has ended, there are no faults to warn about.
@@ -373,6 +359,7 @@ impl Drop for Broker {
         if !std::thread::panicking()
             && let Err(error) = self.check()
         {
+            let _explainer = self.explain_since(UNIX_EPOCH);
             panic!("{error}");
         }
     }

@@ -22,12 +22,21 @@ pub(crate) struct Child {
     pub(crate) address: String,
     pub(crate) control: String,
     pub(crate) schema_registry_url: Option<String>,
+    /// Empty unless there are several.
+    pub(crate) listeners: Vec<Listener>,
     /// The control token. The child keeps the one that it inherits, even if the variable changes.
     pub(crate) token: Option<String>,
     pub(crate) log: Log,
     process: process::Child,
     /// Receives a message once the log has ended. The mutex exists only so that threads can share the broker.
     ended: Mutex<mpsc::Receiver<io::Result<u64>>>,
+}
+
+/// One of several listeners for clients.
+pub(crate) struct Listener {
+    pub(crate) name: String,
+    pub(crate) protocol: String,
+    pub(crate) address: String,
 }
 
 /// The end of what the broker wrote to its standard error.
@@ -64,7 +73,8 @@ impl Child {
         let schema_registry_url = Some(field("schema-registry=")).filter(|url| !url.is_empty());
         // A proxy with credentials makes up a token, unless it has inherited one.
         let token = Some(field("token=")).filter(|own| !own.is_empty()).or(token);
-        let child = Child { address, control, schema_registry_url, token, log: log.clone(), process, ended };
+        let listeners = line.split(' ').filter_map(listener).collect();
+        let child = Child { address, control, schema_registry_url, listeners, token, log: log.clone(), process, ended };
         if child.control.is_empty() {
             // Dropping the child waits for the end of its log.
             drop(child);
@@ -76,6 +86,10 @@ impl Child {
 
     pub(crate) fn id(&self) -> u32 {
         self.process.id()
+    }
+
+    pub(crate) fn wait_for_end(&self) {
+        let _ = self.ended.lock().unwrap_or_else(PoisonError::into_inner).recv();
     }
 }
 
@@ -107,6 +121,12 @@ impl Write for Log {
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
     }
+}
+
+/// Reads a field of the ready line, if it is `listener=NAME:PROTOCOL:ADDRESSES`.
+fn listener(field: &str) -> Option<Listener> {
+    let mut parts = field.strip_prefix("listener=")?.splitn(3, ':').map(str::to_owned);
+    Some(Listener { name: parts.next()?, protocol: parts.next()?, address: parts.next()? })
 }
 
 /// The responses of another version may lack fields that this crate reads.

@@ -24,9 +24,11 @@
 
 mod broker;
 mod child;
+mod control;
 mod faults;
 mod point;
 mod records;
+mod report;
 mod responses;
 mod security;
 mod sweep;
@@ -35,7 +37,8 @@ mod topic;
 pub use broker::{Broker, Builder};
 pub use faults::{Fault, Until};
 pub use point::point;
-pub use records::{Decoded, NewRecord, Record};
+pub use records::{Decoded, Filter, NewRecord, Record};
+pub use report::Explainer;
 pub use responses::{Acl, Error, Finding, Injected, Loss, Problem, Verdict};
 pub use sweep::Sweep;
 pub use topic::Topic;

@@ -5,8 +5,8 @@ use std::env;
 use serde_json::json;
 
 use crate::Error;
-use crate::broker::{exchange, refusal};
 use crate::child::control_token;
+use crate::control::{exchange, refusal};
 
 /// Declares a place where `bellwether sweep --app` may kill or pause this process. Blocks until it may go on.
 ///

@@ -83,6 +83,26 @@ impl From<&str> for NewRecord {
     }
 }
 
+/// Selects records for [`Broker::records_matching`]. The default selects all.
+#[derive(Clone, Default, Debug)]
+#[must_use]
+pub struct Filter {
+    key: Option<String>,
+    contains: Option<String>,
+}
+
+impl Filter {
+    /// Selects the records that have exactly this key.
+    pub fn key(self, key: &str) -> Self {
+        Self { key: Some(key.to_owned()), ..self }
+    }
+
+    /// Selects the records whose value, or its decoded JSON, contains this text.
+    pub fn contains(self, text: &str) -> Self {
+        Self { contains: Some(text.to_owned()), ..self }
+    }
+}
+
 impl Broker {
     /// Writes records, and returns when all are acknowledged. It bypasses request faults.
     pub fn produce(&self, topic: &str, records: impl IntoIterator<Item = impl Into<NewRecord>>) -> Result<(), Error> {
@@ -93,10 +113,28 @@ impl Broker {
 
     /// The committed records of a topic, by partition and offset, once there are at least `count`.
     pub fn records(&self, topic: &str, count: usize, within: Duration) -> Result<Vec<Record>, Error> {
-        let topic: String = topic.bytes().map(|byte| format!("%{byte:02X}")).collect();
-        let path = format!("/records?topic={topic}&all=true&count={count}&timeout_ms={}", within.as_millis());
+        self.records_matching(topic, Filter::default(), count, within)
+    }
+
+    /// Like [`Broker::records`], but counts and returns only the records that the filter selects.
+    pub fn records_matching(
+        &self,
+        topic: &str,
+        filter: Filter,
+        count: usize,
+        within: Duration,
+    ) -> Result<Vec<Record>, Error> {
+        let mut path = format!("/records?topic={}&all=true&count={count}", percent_encoded(topic));
+        path.extend(filter.key.map(|key| format!("&key={}", percent_encoded(&key))));
+        path.extend(filter.contains.map(|text| format!("&contains={}", percent_encoded(&text))));
+        // The call reads its own time limit from the end of the path.
+        path += &format!("&timeout_ms={}", within.as_millis());
         self.call("GET", &path, None, |json| responses::list(&json["records"], record))
     }
+}
+
+fn percent_encoded(text: &str) -> String {
+    text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }
 
 fn hex(bytes: &[u8]) -> Value {

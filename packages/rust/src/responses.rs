@@ -25,6 +25,8 @@ pub enum Error {
     Sweep(String),
     /// A client's settings need a user that the builder lacks: the one with this name, or any.
     UnknownUser(Option<String>),
+    /// No listener has the protocol of a client's settings. The text lists the listeners.
+    NoListener(String),
 }
 
 /// A fault at the time of the call that returned it.
@@ -131,7 +133,7 @@ impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Error::Start(message) | Error::NoResponse(message) | Error::Control { message, .. } => f.write_str(message),
-            Error::Sweep(report) => f.write_str(report),
+            Error::Sweep(text) | Error::NoListener(text) => f.write_str(text),
             Error::UnknownUser(Some(name)) => write!(f, "the options have no user '{name}'"),
             Error::UnknownUser(None) => f.write_str("the options have no user"),
             Error::Verdict(verdict) => {

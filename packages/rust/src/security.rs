@@ -7,6 +7,7 @@ use std::path::{self, PathBuf};
 use std::{env, fmt, io};
 
 use crate::Error;
+use crate::child::Listener;
 
 const OAUTHBEARER: &str = "OAUTHBEARER";
 
@@ -67,13 +68,7 @@ impl Security {
     /// The settings of librdkafka. Without a name, they are those of the first user.
     pub(crate) fn client_config(&self, address: &str, name: Option<&str>) -> Result<Vec<(String, String)>, Error> {
         let mut config = vec![("bootstrap.servers", address.to_owned())];
-        let protocol = match (&self.options.sasl, &self.certificates) {
-            (Some(_), Some(_)) => Some("SASL_SSL"),
-            (Some(_), None) => Some("SASL_PLAINTEXT"),
-            (None, Some(_)) => Some("SSL"),
-            (None, None) => None,
-        };
-        config.extend(protocol.map(|protocol| ("security.protocol", protocol.to_owned())));
+        config.extend(self.protocol().map(|protocol| ("security.protocol", protocol.to_owned())));
         if let Some(directory) = &self.certificates {
             config.push(("ssl.ca.location", directory.join("ca.pem").display().to_string()));
         }
@@ -84,6 +79,29 @@ impl Security {
             config.extend(login);
         }
         Ok(config.into_iter().map(|(name, value)| (name.to_owned(), value)).collect())
+    }
+
+    /// The address of the first listener whose protocol fits the clients' settings.
+    pub(crate) fn choose_address<'a>(&self, listeners: &'a [Listener]) -> Result<&'a str, Error> {
+        let protocol = self.protocol().unwrap_or("PLAINTEXT");
+        if let Some(listener) = listeners.iter().find(|listener| listener.protocol == protocol) {
+            return Ok(&listener.address);
+        }
+        let found =
+            Vec::from_iter(listeners.iter().map(|listener| format!("{} has {}", listener.name, listener.protocol)));
+        Err(Error::NoListener(format!(
+            "the options tls and sasl imply {protocol}, but no listener has that protocol: {}",
+            found.join(", ")
+        )))
+    }
+
+    fn protocol(&self) -> Option<&'static str> {
+        match (&self.options.sasl, &self.certificates) {
+            (Some(_), Some(_)) => Some("SASL_SSL"),
+            (Some(_), None) => Some("SASL_PLAINTEXT"),
+            (None, Some(_)) => Some("SSL"),
+            (None, None) => None,
+        }
     }
 
     fn login(&self, mechanism: &str, name: Option<&str>) -> Result<[(&'static str, String); 2], Error> {

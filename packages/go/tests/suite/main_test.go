@@ -18,7 +18,7 @@ func TestMain(m *testing.M) {
 		log.Fatal(err)
 	}
 	os.Setenv("KAFKA_BROKERS", shared.Address())
-	m.Run()
+	shared.Run(m)
 	if err := shared.Stop(); err != nil {
 		log.Fatal(err)
 	}

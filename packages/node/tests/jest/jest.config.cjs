@@ -1,2 +1,6 @@
 // jest.config.cjs
-module.exports = { globalSetup: "./start-kafka.cjs", globalTeardown: "./stop-kafka.cjs" };
+module.exports = {
+  globalSetup: "./start-kafka.cjs",
+  globalTeardown: "./stop-kafka.cjs",
+  reporters: ["bellwether/jest", "default"],
+};

@@ -36,11 +36,17 @@ if TYPE_CHECKING:
 
 _Result = TypeVar("_Result")
 
+# The user's brokers that have not been stopped. The pytest plugin shows their reports when a test fails.
+STARTED: dict[Broker, None] = {}
+# These get each broker that is about to stop, and the error that has ended its `with` block, if any.
+BEFORE_STOP: list[Callable[[Broker, BaseException | None], None]] = []
+
 
 def start(
     *,
     nodes: int = 1,
     topics: Sequence[str] = (),
+    seed_file: str | os.PathLike[str] | None = None,
     configs: Configs | None = None,
     verify: bool = False,
     schema_registry: bool = False,
@@ -56,6 +62,7 @@ def start(
     Args:
         nodes: The size of the cluster. Several nodes replicate their topics and fail over quickly.
         topics: Topics that exist at the start and after each reset, each as NAME[:PARTITIONS[:REPLICAS]].
+        seed_file: A file of topics, schemas, records and offsets that exist at the start and after each reset.
         configs: Broker configurations, by Kafka's names.
         verify: Checks the broker's guarantees. `reset` and `stop` then raise VerdictError if the verdict is bad.
         schema_registry: Also serves a Schema Registry, at `schema_registry_url`.
@@ -75,12 +82,16 @@ def start(
         command.append("--verify")
     if schema_registry:
         command.append("--schema-registry=127.0.0.1:0")
+    if seed_file is not None:
+        command.append(f"--seed-file={os.fspath(seed_file)}")
     command += [f"--topic={topic}" for topic in _strings(topics)]
     command += [f"-c{name}={value}" for name, value in _texts(configs).items()]
     command += _strings(args)
     security = Security(tls, sasl, Users(users))
     process = Process(binary, command + security.arguments(is_proxy=proxy is not None), security.close)
-    return Broker(process, security, verify)
+    broker = Broker(process, security, verify)
+    STARTED[broker] = None
+    return broker
 
 
 class Broker:
@@ -97,6 +108,11 @@ class Broker:
     def address(self) -> str:
         """The value for bootstrap.servers."""
         return self._process.address
+
+    @property
+    def listeners(self) -> dict[str, str]:
+        """The value for bootstrap.servers of each listener, by its name. Empty unless there are several."""
+        return {listener.name: listener.address for listener in self._process.listeners}
 
     @property
     def control(self) -> str:
@@ -130,7 +146,8 @@ class Broker:
 
         Write `Producer(config)` for confluent-kafka, and `KafkaProducer(**config)` for the others.
         """
-        return self._security.client_config(self.address, client, user)
+        address = self._security.choose_address(self._process.listeners) if self.listeners else self.address
+        return self._security.client_config(address, client, user)
 
     def fault(self, kind: Kind, **fields: Unpack[FaultFields]) -> Fault:
         """Injects a fault, and returns when it is in effect. The field `from` is written `from_`."""
@@ -168,14 +185,34 @@ class Broker:
         records = [{"key": _data(key), "value": _data(value), **shared} for value in values]
         self._call("POST", "/records", {"topic": topic, "partition": partition, "records": records})
 
-    def records(self, topic: str, count: int = 0, *, timeout_ms: int = 10_000) -> list[Record]:
-        """Returns a topic's committed records, by partition and offset, once there are at least `count`."""
-        query = urlencode({"topic": topic, "all": "true", "count": count, "timeout_ms": timeout_ms})
+    def records(
+        self,
+        topic: str,
+        count: int = 0,
+        *,
+        key: str | None = None,
+        contains: str | None = None,
+        timeout_ms: int = 10_000,
+    ) -> list[Record]:
+        """Returns a topic's committed records, by partition and offset, once there are at least `count`.
+
+        With `key` or `contains`, only records count that have exactly this key, or this text in their value.
+        """
+        fields = {"topic": topic, "all": "true", "count": count, "key": key, "contains": contains}
+        query = urlencode(_body({**fields, "timeout_ms": timeout_ms}))
         return [parse_record(record) for record in self._call("GET", f"/records?{query}", None, timeout_ms)["records"]]
 
-    async def records_async(self, topic: str, count: int = 0, *, timeout_ms: int = 10_000) -> list[Record]:
+    async def records_async(
+        self,
+        topic: str,
+        count: int = 0,
+        *,
+        key: str | None = None,
+        contains: str | None = None,
+        timeout_ms: int = 10_000,
+    ) -> list[Record]:
         """Like `records`, but the event loop of asyncio goes on meanwhile."""
-        return await _in_thread(lambda: self.records(topic, count, timeout_ms=timeout_ms))
+        return await _in_thread(lambda: self.records(topic, count, key=key, contains=contains, timeout_ms=timeout_ms))
 
     def requests(self) -> list[dict[str, Any]]:
         """Lists the latest requests of clients, and older ones that a fault was applied to."""
@@ -184,6 +221,11 @@ class Broker:
     def timeline(self) -> list[str]:
         """Lists what has happened: faults, the requests that they were applied to, rebalances and commits."""
         return list(self._call("GET", "/timeline")["timeline"])
+
+    def report(self, *, since_ms: int | None = None) -> str:
+        """Explains a failed test, with the likely cause first. `since_ms`, in ms since 1970, leaves out the past."""
+        query = "" if since_ms is None else f"?since_ms={since_ms:d}"
+        return "\n".join(self._call("GET", f"/timeline{query}").get("report", ()))
 
     def application(self) -> list[Problem]:
         """Lists what has gone wrong for the clients. Needs `verify` or `proxy`."""
@@ -225,22 +267,28 @@ class Broker:
 
     def stop(self) -> None:
         """Ends the child process. Further stops do nothing, and neither does a stop in a forked process."""
-        if self._process.inherited:
-            return
-        try:
-            self._check()
-            self._warn_of_unapplied_faults()
-        finally:
-            self._process.stop()
+        self._stop(error=None)
 
     def __enter__(self) -> Broker:
         return self
 
-    def __exit__(self, *_: object) -> None:
-        self.stop()
+    def __exit__(self, _type: object, error: BaseException | None, _traceback: object) -> None:
+        self._stop(error)
 
     def __repr__(self) -> str:
         return f"<Broker address={self.address} control={self.control}>"
+
+    def _stop(self, error: BaseException | None) -> None:
+        if self._process.inherited:
+            return
+        try:
+            for callback in BEFORE_STOP.copy():
+                callback(self, error)
+            self._check()
+            self._warn_of_unapplied_faults()
+        finally:
+            STARTED.pop(self, None)
+            self._process.stop()
 
     def _check(self) -> None:
         if self._verify and not self._process.stopped:

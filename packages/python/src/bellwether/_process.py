@@ -11,6 +11,7 @@ import threading
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from pathlib import Path
+from typing import NamedTuple
 
 from ._control import control_token
 from ._errors import StartError, warn
@@ -27,6 +28,14 @@ if sys.platform == "win32":
     _OWN_CONSOLE = subprocess.CREATE_NO_WINDOW
 else:
     _OWN_CONSOLE = 0
+
+
+class Listener(NamedTuple):
+    """One of several listeners for clients."""
+
+    name: str
+    protocol: str
+    address: str
 
 
 class Process:
@@ -71,6 +80,8 @@ class Process:
             self.address: str = ready[1]
             self.control: str = ready[2]
             self.schema_registry_url: str | None = ready[3]
+            listeners = re.findall(r" listener=([^:]+):([^:]+):(\S+)", ready.string)
+            self.listeners = [Listener(*fields) for fields in listeners]
             self._cleanup = cleanup.pop_all()
 
     @property

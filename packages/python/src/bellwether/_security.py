@@ -9,13 +9,14 @@ import os
 import shutil
 import tempfile
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
 from typing import Any
 
 from ._errors import BellwetherError
+from ._process import Listener
 from ._types import Client
 
 _OAUTHBEARER = "OAUTHBEARER"
@@ -66,6 +67,15 @@ class Security:
         if self.certificates and self._owner == os.getpid():
             atexit.unregister(self.close)
             shutil.rmtree(self.certificates, ignore_errors=True)
+
+    def choose_address(self, listeners: Sequence[Listener]) -> str:
+        """The address of the first listener whose protocol fits the clients' settings."""
+        protocol = self._protocol or "PLAINTEXT"
+        for listener in listeners:
+            if listener.protocol == protocol:
+                return listener.address
+        found = ", ".join(f"{listener.name} has {listener.protocol}" for listener in listeners)
+        raise BellwetherError(f"the options tls and sasl imply {protocol}, but no listener has that protocol: {found}")
 
     def client_config(self, address: str, client: Client, user: str | None) -> dict[str, Any]:
         if client == "confluent-kafka":

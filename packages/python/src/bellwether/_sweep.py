@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any
 
 import pytest
 from _pytest.runner import runtestprotocol
 
+from . import _timeout
 from ._broker import Broker, _strings
 
 # Characters of a failed run's output that the broker gets.
@@ -36,12 +39,42 @@ class Sweep:
     def run(self, item: pytest.Item) -> None:
         """Reports none of these runs. Fixtures of a wider scope than the function stay in place."""
         while not self.done:
-            reports = runtestprotocol(item, log=False, nextitem=item.parent)  # type: ignore[arg-type]
-            item._report_sections.clear()
+            reports = _run_once(item)
             if not self.broker or not self.broker.running:
                 self.broken_off = _outcome(reports).get("failure", "the broker stopped")
                 return
             self.step = self.broker._call("POST", "/sweep/next", _outcome(reports))
+
+
+def _run_once(item: pytest.Item) -> list[pytest.TestReport]:
+    """Returns the reports of the subtests that failed, and then those of the test. The time limit is for this run."""
+    _timeout.restart(item)
+    with _withholding_reports(item.session) as of_subtests:
+        reports = runtestprotocol(item, log=False, nextitem=item.parent)  # type: ignore[arg-type]
+    _timeout.cancel(item)
+    item._report_sections.clear()
+    return [report for report in of_subtests if report.failed] + reports
+
+
+@contextmanager
+def _withholding_reports(session: pytest.Session) -> Iterator[list[pytest.TestReport]]:
+    """Subtests send their reports straight to the reporters, and no hook can stop them. This collects them instead."""
+    reports: list[pytest.TestReport] = []
+    hooks_for = session.gethookproxy
+
+    class Hooks:
+        def __init__(self, path: os.PathLike[str]) -> None:
+            self._hooks = hooks_for(path)
+
+        def __getattr__(self, name: str) -> object:
+            return getattr(self._hooks, name)
+
+        def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+            reports.append(report)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(session, "gethookproxy", Hooks)
+        yield reports
 
 
 def _outcome(reports: list[pytest.TestReport]) -> dict[str, object]:

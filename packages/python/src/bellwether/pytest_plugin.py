@@ -13,17 +13,20 @@ from weakref import WeakKeyDictionary, WeakSet
 
 import pytest
 
-from . import BellwetherError, BellwetherWarning, Broker, StartError, VerdictError, start
-from ._broker import _strings
+from . import BellwetherError, BellwetherWarning, Broker, StartError, VerdictError, _timeout, start
+from ._broker import STARTED, _strings
+from ._explainer import Explainer
 from ._security import Users
 from ._sweep import Sweep
 
 _MARKER = (
     "kafka(nodes=1, topics=[], configs={}, verify=False, fresh=False, proxy=None, args=[], sweep=False, tls=False, "
-    "sasl=None, users={}, schema_registry=False)"
+    "sasl=None, users={}, schema_registry=False, seed_file=None)"
 )
 _BROKERS: WeakKeyDictionary[pytest.Item, Broker] = WeakKeyDictionary()
 _SWEEPS: WeakKeyDictionary[pytest.Item, Sweep] = WeakKeyDictionary()
+# Only the test that is running has one, and not in the runs of a sweep.
+_EXPLAINERS: dict[pytest.Item, Explainer] = {}
 _SESSIONS_WITH_KAFKA: WeakSet[pytest.Session] = WeakSet()
 # The property of a test's report that has the text of a sweep that passed.
 _PASSED_SWEEP = "kafka_sweep"
@@ -56,23 +59,31 @@ def pytest_terminal_summary(terminalreporter: Any) -> None:
             terminalreporter.write_line(text)
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_protocol(item: pytest.Item) -> None:
+@pytest.hookimpl(optionalhook=True, tryfirst=True)
+def pytest_timeout_set_timer(item: pytest.Item, settings: object) -> None:
+    _timeout.SETTINGS[item] = settings
+
+
+@pytest.hookimpl(hookwrapper=True, trylast=True)
+def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
     """Sweeps a test. Its usual run follows, without faults, and reports the result."""
     wanted = _marked(item, "sweep", item.config.getoption("kafka_sweep"))
     if _is_on(wanted) and "kafka" in getattr(item, "fixturenames", ()) and not _marked(item, "proxy", None):
         sweep = _SWEEPS[item] = Sweep(wanted if isinstance(wanted, Mapping) else {})
         sweep.run(item)
+        _timeout.restart(item)
+    explainer = _EXPLAINERS[item] = Explainer(item)
+    with explainer.watching():
+        yield
+    _EXPLAINERS.pop(item, None)
 
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
     """Shows what happened in Kafka when a test fails."""
     report = (yield).get_result()
-    if report.failed and (broker := _BROKERS.get(item)):
-        with suppress(BellwetherError):
-            if lines := broker.timeline():
-                report.sections.append(("Kafka time line", "\n".join(lines)))
+    if report.failed and (explainer := _EXPLAINERS.get(item)):
+        explainer.explain(report)
 
 
 @pytest.hookimpl(trylast=True)
@@ -103,9 +114,18 @@ def pytest_runtest_call(item: pytest.Item) -> None:
         if sweep.step["report"]["no_points"] and not _is_on(_marked(item, "sweep", False)):
             warnings.warn(f"this test was not swept: {sweep.step['text'].strip()}", BellwetherWarning, 1)
         else:
+            # The broker has only the usual run, which passed.
+            _EXPLAINERS.pop(item, None)
             pytest.fail(sweep.step["text"], pytrace=False)
     elif sweep.done:
         item.user_properties.append((_PASSED_SWEEP, sweep.step["text"].strip()))
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_teardown(item: pytest.Item) -> None:
+    """The test's result is known, so brokers can stop without the delay of a report."""
+    if explainer := _EXPLAINERS.get(item):
+        explainer.stop_watching()
 
 
 @pytest.fixture
@@ -136,6 +156,8 @@ def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker
         with suppress(VerdictError):
             broker.reset(topics)
     _BROKERS[request.node] = broker
+    if explainer := _EXPLAINERS.get(request.node):
+        explainer.add(broker)
     yield broker
     del _BROKERS[request.node]
     if fresh:
@@ -153,6 +175,8 @@ def kafka_session(_kafka_pool: _Pool) -> Broker:
     """The shared broker that `kafka` uses by default, for fixtures of a wider scope that need its address."""
     broker = _kafka_pool.of_session = _kafka_pool.get(_kafka_pool.defaults)
     broker.clear()
+    # Like a broker of the user's, it can serve a test that names no fixture.
+    STARTED[broker] = None
     return broker
 
 
@@ -168,7 +192,7 @@ class _Pool:
 
     def __init__(self, verify: bool, schema_registry: bool) -> None:
         self.defaults: dict[str, Any] = {"nodes": 1, "configs": {}, "verify": verify, "proxy": None, "args": []}
-        self.defaults.update(tls=False, sasl=None, users=Users({}), schema_registry=schema_registry)
+        self.defaults.update(tls=False, sasl=None, users=Users({}), schema_registry=schema_registry, seed_file=None)
         self.of_session: Broker | None = None
         # The least recently used comes first.
         self._brokers: dict[str, Broker] = {}
@@ -185,18 +209,26 @@ class _Pool:
 
     def start(self, options: dict[str, Any]) -> Broker:
         try:
-            return start(**options)
+            return _start_unwatched(options)
         except StartError as error:
             if "cannot listen on" not in str(error):
                 raise
         # The broker of an earlier test may have the same fixed port.
         for key in [key for key in self._brokers if key != _key(self.defaults)]:
             _discard(self._brokers.pop(key))
-        return start(**options)
+        return _start_unwatched(options)
 
     def stop(self) -> None:
         for broker in self._brokers.values():
             _discard(broker)
+
+
+def _start_unwatched(options: dict[str, Any]) -> Broker:
+    """Starts a broker whose report is shown only for the tests that get it."""
+    __tracebackhide__ = True
+    broker = start(**options)
+    del STARTED[broker]
+    return broker
 
 
 def _options(item: pytest.Item, defaults: dict[str, Any]) -> dict[str, Any]:

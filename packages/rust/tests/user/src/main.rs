@@ -5,6 +5,8 @@ mod example;
 #[cfg(test)]
 mod registry;
 #[cfg(test)]
+mod report;
+#[cfg(test)]
 mod tests;
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {

@@ -9,7 +9,7 @@ use std::task::{Context, Poll, Wake, Waker};
 use std::time::Duration;
 use std::{env, fs, process, thread};
 
-use bellwether_testing::{Broker, Error, Fault, NewRecord, Sweep, Topic, Until, point};
+use bellwether_testing::{Broker, Error, Fault, Filter, NewRecord, Sweep, Topic, Until, point};
 
 const LONG: Duration = Duration::from_secs(60);
 /// Of 127.0.0.0/8, macOS has only the first address. Containers often lack IPv6.
@@ -98,6 +98,33 @@ fn records_are_written_and_read_without_a_client() -> Result<(), Error> {
         kafka.records("orders", 2, LONG)?.into_iter().map(|record| (record.partition, record.key, record.value));
     assert_eq!(Vec::from_iter(found), [(0, None, Some("é".into())), (1, Some(vec![255, 0]), None)]);
     assert_eq!((kafka.requests()?, kafka.application()?, kafka.timeline()?), (vec![], vec![], vec![]));
+    Ok(())
+}
+
+#[test]
+fn seeded_records_are_found_by_key_and_text() -> Result<(), Box<dyn std::error::Error>> {
+    let seed = env::temp_dir().join(format!("bellwether-seed-{}.yaml", process::id()));
+    let records = "[{key: a&b, value: paid in full}, {key: a&b, value: open}, {key: a&bc, value: paid in full}]";
+    fs::write(&seed, format!("topics: [{{name: orders, records: {records}}}]"))?;
+    let started = Broker::builder().seed_file(&seed).start();
+    fs::remove_file(seed)?;
+    let found = started?.records_matching("orders", Filter::default().key("a&b").contains("d in f"), 1, LONG)?;
+    assert_eq!(Vec::from_iter(found.iter().map(|record| record.offset)), [0]);
+    Ok(())
+}
+
+#[test]
+fn a_clients_settings_name_the_listener_that_fits() -> Result<(), Error> {
+    let two_listeners = |first_protocol: &str| {
+        Broker::builder()
+            .config("listeners", "FIRST://127.0.0.1:0,SECOND://127.0.0.1:0")
+            .config("listener.security.protocol.map", format!("FIRST:{first_protocol},SECOND:SASL_PLAINTEXT"))
+            .config("inter.broker.listener.name", "FIRST")
+    };
+    let kafka = two_listeners("PLAINTEXT").sasl("PLAIN").user("app", "secret").start()?;
+    assert_eq!(kafka.client_config()?[0].1, kafka.listeners()["SECOND"]);
+    let unfit = two_listeners("SSL").tls().sasl("PLAIN").user("app", "secret").start()?;
+    fails(unfit.client_config(), "imply SASL_SSL, but no listener has that protocol: FIRST has");
     Ok(())
 }
 
