@@ -63,6 +63,8 @@ pub(crate) struct Topic {
     pub deleted_ms: u64,
     /// When a call to the control address last read it, or 0.
     pub read_by_call_ms: u64,
+    /// When a member of KIP-848 last subscribed to it, or 0.
+    pub subscribed_ms: u64,
     /// When a call last gave up waiting for it, or 0.
     pub waited_for_ms: u64,
     /// The Metadata requests that name it, by client id.
@@ -71,6 +73,8 @@ pub(crate) struct Topic {
     pub writers: BTreeMap<String, Writer>,
     /// When a record was last written outside a transaction, or committed. Otherwise 0.
     pub committed_ms: u64,
+    /// When a transaction that wrote to it last ended, or 0.
+    pub marker_ms: u64,
     /// The latest aborted transaction that wrote to it.
     pub aborted: Option<Aborted>,
     pub partitions: BTreeMap<i32, Partition>,

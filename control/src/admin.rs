@@ -124,9 +124,12 @@ pub(crate) async fn ask<Q: Call>(target: &dyn Target, node: NodeId, request: Q) 
         _ => Q::VERSIONS,
     };
     let asked = target.ask(node, versions, request.into());
-    let silent = |_| Error::Unavailable(format!("node {node} does not respond"));
-    let kind = timeout(timeout_of(Q::API), asked).await.map_err(silent)??;
+    let kind = timeout(timeout_of(Q::API), asked).await.map_err(|_| silent(node))??;
     Q::response(kind).ok_or_else(|| Error::Unavailable(format!("node {node} sent the response to another request")))
+}
+
+fn silent(node: NodeId) -> Error {
+    Error::Unavailable(format!("node {node} does not respond"))
 }
 
 fn timeout_of(api: ApiKey) -> Duration {

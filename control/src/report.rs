@@ -7,6 +7,7 @@ mod evidence;
 mod groups;
 mod reads;
 mod refusals;
+mod remarks;
 mod sections;
 mod topics;
 mod transactions;
@@ -15,9 +16,11 @@ use serde::Serialize;
 
 use crate::spelling::printable;
 pub(crate) use evidence::Evidence;
+pub(crate) use refusals::of_coordinator;
 
-/// The most causes that are named.
+/// The most causes that are named, and the most remarks if there is none.
 const CAUSES: usize = 3;
+const REMARKS: usize = 2;
 /// The lines of the time line that are shown.
 pub(crate) const TIMELINE_LINES: usize = 12;
 
@@ -32,13 +35,14 @@ pub(crate) struct Report {
 type Rule = fn(&Evidence) -> Vec<String>;
 
 /// The rules that name something that a client did, most telling first.
-const DID: [Rule; 11] = [
+const DID: [Rule; 12] = [
     topics::misspelt,
     groups::misspelt,
     topics::missing,
     groups::left_running,
     groups::poll_timeout,
     groups::shared,
+    groups::disturbed,
     transactions::open,
     transactions::aborted,
     reads::started_at_the_end,
@@ -48,8 +52,9 @@ const DID: [Rule; 11] = [
 
 /// The rules that name something that no client did. That is usually a consequence, so only the first that applies counts,
 /// and only if nothing else explains the failure.
-const DID_NOT: [Rule; 6] = [
+const DID_NOT: [Rule; 7] = [
     groups::got_no_partitions,
+    groups::never_fetched,
     groups::never_began,
     reads::missed_records,
     topics::never_flushed,
@@ -77,6 +82,10 @@ impl Report {
         }
         if !evidence.has_all_requests {
             report.push("This address has not seen all requests, so it looks only at what was refused.".into());
+        } else if causes.is_empty() {
+            report.extend(
+                remarks::all(evidence).iter().take(REMARKS).map(|remark| format!("Note: {}", printable(remark))),
+            );
         }
         for (title, lines) in sections.into_iter().filter(|(_, lines)| !lines.is_empty()) {
             report.push(format!("{title}:"));

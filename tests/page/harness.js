@@ -106,7 +106,7 @@ export async function start(test, command) {
     await consumer.commitOffsets([{ topic, partition: 0, offset: "1" }]);
   }
 
-  return { url, bootstrap, call, produce, joinGroup, stop };
+  return { url, bootstrap, call, kafka, produce, joinGroup, stop };
 }
 
 /**
@@ -128,3 +128,15 @@ export async function open(test, browser, url) {
   await page.goto(url);
   return page;
 }
+
+/** @typedef {import("playwright-core").Page} Page */
+/** @typedef {Page | import("playwright-core").Locator} Scope */
+
+/** @type {(scope: Scope, name: string) => Promise<void>} */
+export const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
+/** @type {(scope: Scope, name: string) => Promise<void>} */
+export const follow = (scope, name) => scope.getByRole("link", { name, exact: true }).click();
+/** @type {(scope: Scope, text: string | RegExp) => Promise<void>} */
+export const see = (scope, text) => scope.getByText(text).first().waitFor();
+/** @type {(page: Page, hasText: string) => import("playwright-core").Locator} */
+export const row = (page, hasText) => page.getByRole("row").filter({ hasText });

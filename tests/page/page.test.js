@@ -4,22 +4,12 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import axe from "axe-core";
-import { launch, open, start } from "./harness.js";
+import { follow, launch, open, press, row, see, start } from "./harness.js";
 
 /** @typedef {import("playwright-core").Page} Page */
-/** @typedef {Page | import("playwright-core").Locator} Scope */
 
 const browser = await launch();
 after(() => browser.close());
-
-/** @type {(scope: Scope, name: string) => Promise<void>} */
-const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
-/** @type {(scope: Scope, name: string) => Promise<void>} */
-const follow = (scope, name) => scope.getByRole("link", { name, exact: true }).click();
-/** @type {(scope: Scope, text: string | RegExp) => Promise<void>} */
-const see = (scope, text) => scope.getByText(text).first().waitFor();
-/** @type {(page: Page, hasText: string) => import("playwright-core").Locator} */
-const row = (page, hasText) => page.getByRole("row").filter({ hasText });
 
 /**
  * Checks a view for accessibility and overflow: light, dark and narrow.

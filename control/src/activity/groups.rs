@@ -46,11 +46,11 @@ pub(crate) struct Member {
     pub is_out: bool,
     /// When it last left because it had not polled within max.poll.interval.ms, or 0.
     pub poll_timeout_ms: u64,
-    /// Whether it is not a plain consumer, but a member of a share group or a worker of Kafka Connect, for example.
+    /// Whether its assignments cannot be followed, as for a member of a share group or a worker of Kafka Connect.
     pub is_special: bool,
     pub subscription: BTreeSet<String>,
-    /// All partitions that it has been assigned at some time.
-    pub partitions: BTreeSet<(String, i32)>,
+    /// All partitions that it has been assigned at some time, each with the time until which it had it.
+    pub partitions: BTreeMap<(String, i32), u64>,
 }
 
 impl Group {
@@ -79,7 +79,7 @@ impl Activity {
             return;
         }
         group.contacted_ms = now;
-        if !is_from_member(summary.api) {
+        if !is_from_member(summary.api) && (summary.api != ApiKey::OffsetCommit || summary.members.is_empty()) {
             let inspects = [ApiKey::OffsetFetch, ApiKey::DescribeGroups, ApiKey::ConsumerGroupDescribe];
             if inspects.contains(&summary.api) && group.member(summary).is_none() {
                 group.inspected_ms = now;
@@ -106,6 +106,12 @@ impl Activity {
         let Some(member) = group.member(summary) else { return };
         (member.connection, member.last_ms) = (summary.connection_state.clone(), now);
         member.id = summary.members.first().unwrap_or(&member.id).clone();
+        // A member of KIP-848 may name its topics only after it has joined, and need not ask for their metadata.
+        if summary.api == ApiKey::ConsumerGroupHeartbeat {
+            for name in summary.topics.iter().filter(|name| member.subscription.insert((*name).clone())) {
+                entry(&mut self.topics, name.clone(), &mut self.entries).subscribed_ms = now;
+            }
+        }
         if summary.joins {
             (member.rejoined_ms, member.is_out) = (now, false);
             member.is_special = summary.api == ApiKey::ShareGroupHeartbeat
@@ -147,28 +153,38 @@ impl Activity {
         member.id = response.text("member_id").filter(|id| !id.is_empty()).unwrap_or(&member.id).to_owned();
         let errors = summary.reported_errors.as_deref().unwrap_or_default();
         member.is_out |= errors.contains(&ResponseError::UnknownMemberId.code());
-        if let Some(assigned) = assignment(summary.api, response, topic_name).filter(|_| errors.is_empty()) {
-            let before = member.partitions.len();
-            member.partitions.extend(assigned);
-            member.assigned_ms = now;
-            self.entries += member.partitions.len() - before;
+        // The assignment can come before any response has named the topic's id.
+        let only_topic = member.subscription.first().filter(|_| member.subscription.len() == 1).cloned();
+        let topic_name = |id| topic_name(id).or(only_topic.clone());
+        let Some(assigned) = assignment(summary.api, response, &topic_name).filter(|_| errors.is_empty()) else {
+            return;
+        };
+        let known = member.partitions.len();
+        member.assigned_ms = now;
+        member.partitions.values_mut().for_each(|until_ms| *until_ms = now.min(*until_ms));
+        for (topic, index) in assigned {
+            member.is_special |= topic.is_none();
+            member.partitions.extend(topic.map(|topic| ((topic, index), u64::MAX)));
         }
+        self.entries += member.partitions.len() - known;
     }
 }
 
-/// The partitions in a response, if it carries an assignment.
+/// The partitions in a response, if it carries an assignment. A topic is `None` if its id is unknown.
 fn assignment(
     api: ApiKey,
     response: &Struct,
     topic_name: &dyn Fn(Uuid) -> Option<String>,
-) -> Option<Vec<(String, i32)>> {
+) -> Option<Vec<(Option<String>, i32)>> {
     if api == ApiKey::SyncGroup {
         let topics = ConsumerAssignment::decode(&response.bytes("assignment").concat().into()).ok()?.partitions;
-        return Some(topics.iter().flat_map(|(topic, all)| all.iter().map(|index| (topic.clone(), *index))).collect());
+        return Some(
+            topics.iter().flat_map(|(topic, all)| all.iter().map(|index| (Some(topic.clone()), *index))).collect(),
+        );
     }
     let partitions = |topic: &Struct| {
         let name = topic.id("topic_id").and_then(topic_name);
-        Vec::from_iter(topic.ints("partitions").filter_map(|index| Some((name.clone()?, index as i32))))
+        Vec::from_iter(topic.ints("partitions").map(|index| (name.clone(), index as i32)))
     };
     Some(response.child("assignment")?.structs("topic_partitions").flat_map(partitions).collect())
 }

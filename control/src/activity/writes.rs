@@ -93,6 +93,7 @@ impl Activity {
         self.entries = self.entries.saturating_sub(1);
         for (topic, (partition, offset)) in open.first_records {
             let (topic, id, client) = (self.topic(&topic), id.clone(), open.client.clone());
+            topic.marker_ms = now;
             match summary.commits {
                 true => topic.committed_ms = now,
                 false => topic.aborted = Some(Aborted { ms: now, id, client, partition, offset }),

@@ -17,11 +17,13 @@ use futures_util::future::join_all;
 use super::shares::SHARE;
 use super::state::Numbers;
 use super::{
-    Admin, Assigned, GroupView, MemberView, OffsetView, PartitionView, SLOW, TopicView, not_yet, retry, succeeded, text,
+    Admin, Assigned, GroupView, MemberView, OffsetView, PartitionView, SLOW, TopicView, not_yet, retry, silent,
+    succeeded, text,
 };
 use crate::error::Error;
 
 pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";
+const FETCHING_OFFSETS: &str = "fetching the committed offsets";
 
 /// Something that has a coordinator.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -110,7 +112,27 @@ impl Admin {
     /// The committed offsets of a group.
     pub(crate) async fn offsets(&self, group: &str) -> Result<Numbers, Error> {
         let Some(node) = self.group_coordinator(group).await? else { return Ok(Numbers::new()) };
-        Ok(self.committed(node, vec![text(group)]).await?.remove(group).unwrap_or_default())
+        match self.committed(node, vec![text(group)]).await {
+            Ok(mut committed) => Ok(committed.remove(group).unwrap_or_default()),
+            Err(error) => Err(self.why_unconfirmed(node, group, &error).await.map_or(error, Error::Unavailable)),
+        }
+    }
+
+    /// Our coordinator holds OffsetFetch back, and then refuses it, if it cannot confirm that it still leads. That is
+    /// not the fault of its node.
+    async fn why_unconfirmed(&self, node: NodeId, group: &str, error: &Error) -> Option<String> {
+        let is_refused = succeeded(FETCHING_OFFSETS, ResponseError::NotCoordinator.code(), None).as_ref() == Err(error);
+        if !(is_refused || *error == silent(node)) || !self.metadata(Some(&[])).await.responses.contains_key(&node) {
+            return None;
+        }
+        let why = match self.idle() {
+            idle if idle.is_empty() => "it may be cut off from the other nodes".to_owned(),
+            idle => format!("nodes {idle:?} are not running"),
+        };
+        Some(format!(
+            "node {node} runs, but refuses to report the offsets of group {group:?} until its replicas or a majority of \
+             the controllers confirm that it is still the coordinator, and {why}"
+        ))
     }
 
     /// The groups that a node coordinates, without their lags.
@@ -178,7 +200,7 @@ impl Admin {
         let mut groups = BTreeMap::new();
         for group in self.ask(node, request).await?.groups {
             if group.error_code != ResponseError::GroupIdNotFound.code() {
-                succeeded("fetching the committed offsets", group.error_code, None)?;
+                succeeded(FETCHING_OFFSETS, group.error_code, None)?;
             }
             let topics = group.topics.iter().map(|topic| {
                 let known = topic.partitions.iter().filter(|p| p.error_code == 0 && p.committed_offset >= 0);

@@ -129,8 +129,11 @@ impl Evidence {
     /// Whether a client or a call has used the topic during the test.
     pub(super) fn is_touched(&self, name: &str) -> bool {
         let is_used = |topic: &Topic| {
-            let mut times =
-                topic.lookups.values().map(|lookup| lookup.last_ms).chain([topic.read_by_call_ms, topic.waited_for_ms]);
+            let mut times = topic.lookups.values().map(|lookup| lookup.last_ms).chain([
+                topic.read_by_call_ms,
+                topic.waited_for_ms,
+                topic.subscribed_ms,
+            ]);
             times.any(|ms| self.is_recent(ms))
                 || topic.creation.as_ref().is_some_and(|creation| self.is_recent(creation.ms))
                 || topic.partitions.values().any(|partition| {
@@ -160,6 +163,14 @@ impl Evidence {
             |topic: &Topic| topic.partitions.values().any(|partition| self.is_recent(partition.written_ms));
         let written = self.activity.topics.iter().filter(move |(_, topic)| is_written(topic));
         written.map(|(name, _)| name.as_str()).filter(|name| !name.starts_with('_') && !self.is_read(name))
+    }
+
+    /// A partition that has records, and that no consumer has fetched.
+    pub(super) fn unread_partition(&self, topic: &str) -> Option<i32> {
+        let readings = self.readings(topic);
+        let is_fetched = |index: &i32| readings.iter().flat_map(|it| &it.readers).any(|(own, _)| own == index);
+        let indexes = self.view(topic)?.partitions.iter().map(|p| p.partition);
+        indexes.filter(|index| self.partition_has_records(topic, *index)).find(|index| !is_fetched(index))
     }
 
     pub(super) fn is_read(&self, name: &str) -> bool {
@@ -239,6 +250,18 @@ impl Evidence {
 impl Reading<'_> {
     pub(super) fn who(&self) -> String {
         self.group.map_or_else(|| client(self.client), |group| format!("the group {}", quoted(group)))
+    }
+
+    /// The partition and the offset from which it fetched records that it had been sent before, and when.
+    pub(super) fn repeat(&self) -> Option<(i32, i64, u64)> {
+        let restarted =
+            self.readers.iter().zip(self.readers.iter().skip(1)).find_map(|((index, first), (same, second))| {
+                let is_again =
+                    index == same && second.start == first.start && first.delivered_ms > 0 && second.delivered_ms > 0;
+                is_again.then_some((*index, second.start, second.began_ms))
+            });
+        let went_back = |(index, reader): &(i32, &Reader)| reader.went_back.map(|(offset, _, ms)| (*index, offset, ms));
+        restarted.or_else(|| self.readers.iter().find_map(went_back))
     }
 
     fn waited_ms(&self, evidence: &Evidence) -> u64 {

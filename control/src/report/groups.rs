@@ -90,10 +90,14 @@ pub(super) fn poll_timeout(evidence: &Evidence) -> Vec<String> {
 
 /// Another member got all partitions that have records, or had consumed them.
 pub(super) fn shared(evidence: &Evidence) -> Vec<String> {
-    let has_records = |(topic, index): &(String, i32)| evidence.partition_has_records(topic, *index);
+    // Whether the partition had records while the member had it.
+    let has_records = |((topic, index), until_ms): (&(String, i32), &u64)| {
+        let first_write = evidence.topic(topic).and_then(|topic| topic.partitions.get(index)?.first_write);
+        evidence.partition_has_records(topic, *index) && first_write.is_none_or(|(ms, _)| ms <= *until_ms)
+    };
     let cause = |(group, own): (&str, &Member)| {
         let topic = wanted_topic(evidence, own).filter(|_| own.assigned_ms > 0)?;
-        let has_topic = |other: &&Member| other.partitions.iter().any(|place| place.0 == topic && has_records(place));
+        let has_topic = |other: &&Member| other.partitions.iter().any(|place| place.0.0 == topic && has_records(place));
         let rival = rivals(evidence, group, own).filter(|other| evidence.is_recent(other.joined_ms)).find(has_topic)?;
         // The partitions may have come to it only after the other had read and committed their records.
         let mut readers =
@@ -116,7 +120,7 @@ pub(super) fn shared(evidence: &Evidence) -> Vec<String> {
     Vec::from_iter(consumers(evidence).filter(|(_, own)| evidence.is_recent(own.joined_ms)).find_map(cause))
 }
 
-/// A consumer has asked to join, but got no partitions, or fetched none of them.
+/// A consumer has asked to join, but got no partitions.
 pub(super) fn got_no_partitions(evidence: &Evidence) -> Vec<String> {
     let cause = |(group, own): (&str, &Member)| {
         let who = capital(&member(group, own));
@@ -146,20 +150,48 @@ pub(super) fn got_no_partitions(evidence: &Evidence) -> Vec<String> {
                 ),
             });
         }
-        if own.partitions.is_empty() {
-            return Some(format!("{never}: the topic did not exist when it joined, or another member had them."));
-        }
-        let has_fetched =
-            own.subscription.iter().flat_map(|topic| evidence.readings(topic)).any(|it| it.client == own.client);
-        (!has_fetched).then(|| {
+        own.partitions
+            .is_empty()
+            .then(|| format!("{never}: the topic did not exist when it joined, or another member had them."))
+    };
+    Vec::from_iter(consumers(evidence).filter(|(_, own)| evidence.is_recent(own.joined_ms)).find_map(cause))
+}
+
+pub(super) fn never_fetched(evidence: &Evidence) -> Vec<String> {
+    let cause = |(group, own): (&str, &Member)| {
+        let topic = wanted_topic(evidence, own)?;
+        let mut readings = own.subscription.iter().flat_map(|topic| evidence.readings(topic));
+        readings.all(|reading| reading.client != own.client).then(|| {
             format!(
-                "{who} got its partitions of {}, but never fetched. It stopped polling too early, is paused, or has \
-                 no offset and auto.offset.reset=none.",
+                "{} got its partitions of {}, but never fetched. It stopped polling too early, is paused, or has no \
+                 offset and auto.offset.reset=none.",
+                capital(&member(group, own)),
                 quoted(topic)
             )
         })
     };
     Vec::from_iter(consumers(evidence).filter(|(_, own)| evidence.is_recent(own.joined_ms)).find_map(cause))
+}
+
+/// Consumers of different topics have one group id, and a rebalance made one of them read records again.
+pub(super) fn disturbed(evidence: &Evidence) -> Vec<String> {
+    let cause = |(group, own): (&str, &Member)| {
+        let is_stranger =
+            |other: &&Member| other.joined_ms > own.joined_ms && other.subscription.is_disjoint(&own.subscription);
+        let stranger = rivals(evidence, group, own).find(is_stranger)?;
+        let mut readings =
+            own.subscription.iter().flat_map(|topic| evidence.readings(topic)).filter(|it| it.group == Some(group));
+        let (topic, (index, offset, _)) =
+            readings.find_map(|it| Some((it.topic, it.repeat().filter(|(.., ms)| *ms > stranger.joined_ms)?)))?;
+        Some(format!(
+            "Consumers of {} and of {} share the group {}. When the second joined, the group rebalanced, and the first got \
+             {topic}-{index}@{offset} again, which it had not committed. Give them different group ids.",
+            quoted(topic),
+            quoted(stranger.subscription.first()?),
+            quoted(group)
+        ))
+    };
+    Vec::from_iter(consumers(evidence).find_map(cause))
 }
 
 /// A consumer has looked for its coordinator, and has done nothing else.

@@ -55,21 +55,24 @@ pub(super) fn went_wrong(evidence: &Evidence) -> Vec<String> {
                 "{who} has gone back to {topic}-{index}@{offset} {times} times: it keeps failing on that record."
             ));
         }
-        let partitions = &evidence.view(topic).filter(|_| !reading.got_records)?.partitions;
+        let partitions = &evidence.view(topic)?.partitions;
         let mut filled = partitions.iter().filter(|p| evidence.partition_has_records(topic, p.partition)).peekable();
-        let first = filled.peek()?.partition;
-        if filled.clone().all(|p| p.high_watermark.is_some() && records_in(p) == 0) {
+        if !reading.got_records
+            && filled.peek().is_some()
+            && filled.all(|p| p.high_watermark.is_some() && records_in(p) == 0)
+        {
             let why = "Their timestamps may be older than retention.ms.";
             return Some(format!(
                 "{who} got nothing, because the records in {} had been deleted. {why}",
                 quoted(topic)
             ));
         }
-        let is_read =
-            |index: i32| evidence.readings(topic).iter().flat_map(|it| &it.readers).any(|(own, _)| *own == index);
+        let unread =
+            evidence.unread_partition(topic).filter(|_| !reading.got_records || reading.is_patient(evidence))?;
         let (own, _) = reading.readers.first()?;
-        (!filled.any(|p| is_read(p.partition)))
-            .then(|| format!("{who} reads {topic}-{own}, but the records are in {topic}-{first}, which nobody reads."))
+        let is_member = evidence.members().any(|(group, _)| Some(group) == reading.group);
+        (!is_member)
+            .then(|| format!("{who} reads {topic}-{own}, but not {topic}-{unread}, whose records nobody reads."))
     };
     evidence.all_readings().iter().filter_map(cause).collect()
 }
@@ -92,19 +95,26 @@ pub(super) fn missed_records(evidence: &Evidence) -> Vec<String> {
                 quoted(topic)
             ));
         }
-        let (index, reader) =
-            latest.iter().find(|(_, reader)| reader.origin == Origin::Committed && reader.start > 0)?;
         let group = evidence.activity.groups.get(reading.group?)?;
-        let is_from_before = !evidence.is_recent(group.committed_ms);
-        let last = Reading { readers: vec![(*index, reader)], ..*reading };
-        let has_news = evidence.since_ms > 0 && written_ms(index) > Some(reader.began_ms);
-        (evidence.is_recent(reader.began_ms) && !has_news && (is_from_before || last.is_patient(evidence))).then(|| {
-            format!(
-                "{who} resumed at its committed offset {topic}-{index}@{}, after all records, and got nothing. \
-                 auto.offset.reset applies only to a group without offsets: use a new group id.",
-                reader.start
-            )
-        })
+        // A test that commits, and then starts another consumer, usually expects it to get nothing.
+        let cause = resumed_at_the_end(evidence, reading).filter(|_| !evidence.is_recent(group.committed_ms))?;
+        Some(format!("{cause} auto.offset.reset applies only to a group without offsets: use a new group id."))
     };
     evidence.all_readings().iter().filter_map(cause).collect()
+}
+
+/// Says so if the latest consumer of a group started at its committed offsets, and got nothing.
+pub(super) fn resumed_at_the_end(evidence: &Evidence, reading: &Reading) -> Option<String> {
+    let (latest, topic) = (BTreeMap::from_iter(reading.readers.iter().copied()), reading.topic);
+    let (index, reader) = latest.iter().find(|(_, reader)| reader.origin == Origin::Committed && reader.start > 0)?;
+    let is_at_end = evidence.partition(topic, *index)?.high_watermark? <= reader.start;
+    (is_at_end && evidence.is_recent(reader.began_ms) && latest.values().all(|reader| reader.delivered_ms == 0)).then(
+        || {
+            let who = capital(&reading.who());
+            format!(
+                "{who} resumed at its committed offset {topic}-{index}@{}, after all records, and got nothing.",
+                reader.start
+            )
+        },
+    )
 }

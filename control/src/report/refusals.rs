@@ -3,8 +3,9 @@
 use bellwether_wire::{ApiKey, ResponseError};
 
 use super::{Evidence, capital, client, counted, quoted};
-use crate::activity::{Refusal, Refused};
+use crate::activity::{Activity, Refusal, Refused};
 use crate::names::{api_name, error_name};
+use crate::spelling::printable;
 
 /// An error that clients retry is a cause once it has lasted this long.
 const LASTING_MS: u64 = 1000;
@@ -16,6 +17,18 @@ pub(super) fn causes(evidence: &Evidence) -> Vec<String> {
     let mut causes = Vec::from_iter(refusals.into_iter().filter_map(|refusal| cause(evidence, refusal)));
     causes.dedup();
     causes
+}
+
+/// Sentences on what a group's coordinator has refused its clients, and still refuses.
+pub(crate) fn of_coordinator(activity: &Activity, group: &str) -> Vec<String> {
+    let sentence = |refusal: &Refusal| match &refusal.what {
+        Refused::Request { api, about, error, .. } if about == group && !refusal.is_overcome => {
+            let advice = advice(*api, *error).filter(|_| refusal.fault.is_none()).unwrap_or_default();
+            Some(printable(format!("{}. {advice}", capital(&described(refusal))).trim_end()))
+        }
+        _ => None,
+    };
+    activity.refusals.0.iter().rev().filter_map(sentence).take(2).collect()
 }
 
 /// What was refused, as a clause.
@@ -41,6 +54,11 @@ fn cause(evidence: &Evidence, refusal: &Refusal) -> Option<String> {
         return (!refusal.is_overcome).then_some(sentence);
     };
     if refusal.is_overcome && !is_final(*api, *error, refusal) {
+        return None;
+    }
+    // A member that outlives a reset is refused until it has joined again.
+    let members = evidence.activity.groups.get(about).into_iter().flat_map(|group| &group.members);
+    if *api == ApiKey::OffsetCommit && members.filter(|it| it.client == *client).any(|it| it.joined_ms == 0) {
         return None;
     }
     if refusal.fault.is_some() {
@@ -90,8 +108,8 @@ fn advice(api: ApiKey, error: ResponseError) -> Option<&'static str> {
             "min.insync.replicas is above the number of in-sync replicas."
         }
         CoordinatorNotAvailable => {
-            "The coordinators' topic may need more brokers than there are: see offsets.topic.replication.factor and \
-             transaction.state.log.replication.factor."
+            "The coordinator's topic cannot be created or written: it may need more replicas than there are brokers \
+             running (offsets.topic.replication.factor, transaction.state.log.replication.factor, min.insync.replicas)."
         }
         InconsistentGroupProtocol => "The members of a group need an assignor in common: is the group id used twice?",
         InvalidSessionTimeout => {

@@ -116,7 +116,7 @@ pub(super) fn polluted(evidence: &Evidence) -> Vec<String> {
             ));
         } else if let Some((index, offset)) = old_record {
             causes.push(format!(
-                "{} also got records that an earlier test wrote, from {name}-{index}@{offset} on.",
+                "{} also got records from before this test, from {name}-{index}@{offset} on.",
                 capital(&who)
             ));
         }

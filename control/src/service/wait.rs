@@ -10,6 +10,7 @@ use super::{ControlService, MAX_WAITS};
 use crate::admin::Until;
 use crate::error::Error;
 use crate::fields::{Condition, Values};
+use crate::report::of_coordinator;
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -42,10 +43,13 @@ impl ControlService {
         self.waits.try_acquire().map_err(|_| Error::Unavailable(format!("{MAX_WAITS} calls are waiting already")))
     }
 
-    /// Adds to a timeout what may have caused it: vanished members, open transactions, and faults that are active.
+    /// Adds to a timeout what may have caused it: vanished members, open transactions, refusals and active faults.
     pub(super) fn explained(&self, error: Error, values: &Values) -> Error {
         let Error::TimedOut(seen) = error else { return error };
         let mut causes = self.verdicts.application.lock().members.obstacles(values.text("group"), values.text("topic"));
+        if let Some(group) = values.text("group") {
+            causes.extend(self.requests.with_activity(|activity| of_coordinator(activity, group)));
+        }
         causes.extend(self.active_faults().into_iter().map(|fault| format!("This is still active: {fault}.")));
         if values.text("until").is_none_or(|until| ["consumed", "stable", "topic"].contains(&until)) {
             self.requests.with_activity(|activity| activity.waited_in_vain(values.text("topic"), values.text("group")));

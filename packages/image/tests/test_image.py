@@ -19,6 +19,7 @@ from client import cluster_id, read, write_and_read
 from container import PATIENCE, Container, Create, Image
 
 PACKAGES = Path(__file__).parents[2]
+GITLAB_JOBS = yaml.safe_load((PACKAGES / "gitlab/bellwether.yml").read_text())
 ENVIRONMENTS = yaml.safe_load(Path(__file__).with_name("environments.yaml").read_text())
 APACHES_SAMPLE_DIR = ENVIRONMENTS["single"]["Apache's style"]["KAFKA_LOG_DIRS"]
 MODULES = {
@@ -222,21 +223,34 @@ def test_our_compose_file(create: Create, image: Image, record_property: Record)
     write_and_read("localhost:9092")
 
 
-def test_our_gitlab_service(create: Create) -> None:
-    job = yaml.safe_load((PACKAGES / "gitlab/bellwether.yml").read_text())[".bellwether"]
-    (service,) = job["services"]
-    kafka = create(job["variables"] | service["variables"], name=service["alias"])
-    start(kafka)
-    assert f"bootstrap={job['variables']['BELLWETHER_BOOTSTRAP']} " in kafka.log()
-    assert create({}, name="job").succeeds("bellwether", "fault", "--control", "kafka:9090", "topic", "orders")
+def start_gitlab_service(create: Create, variables: dict[str, str]) -> Container:
+    (service,) = GITLAB_JOBS[".bellwether"]["services"]
+    entrypoint, *arguments = service["entrypoint"]
+    kafka = create(variables, name=service["alias"], entrypoint=entrypoint, command=arguments)
+    kafka.start()
+    kafka.wait_for_line("ready bootstrap=")
+    return kafka
+
+
+def test_our_gitlab_service_ignores_the_jobs_own_variables(create: Create) -> None:
+    variables = GITLAB_JOBS[".bellwether"]["variables"]
+    own = {
+        "KAFKA_LISTENERS": "kafka:9092",
+        "KAFKA_REQUEST_TIMEOUT_MS": "30s",
+        "KAFKA_SSL_TRUSTSTORE_LOCATION": "/builds/shop/ca.jks",
+        "KAFKA_ZOOKEEPER_CONNECT": "zookeeper:2181",
+        "BELLWETHER_CONTROL": "localhost:9090",
+    }
+    kafka = start_gitlab_service(create, variables | own | {"BELLWETHER_ARGS": "--topic orders"})
+    assert f"bootstrap={variables['BELLWETHER_BOOTSTRAP']} " in kafka.log()
+    job = create({}, name="job")
+    assert job.succeeds("bellwether", "fault", "--control", "kafka:9090", "produce", "--topic", "orders", "tea")
 
 
 def test_our_gitlab_service_with_a_schema_registry(create: Create) -> None:
-    jobs = yaml.safe_load((PACKAGES / "gitlab/bellwether.yml").read_text())
-    job = jobs[".bellwether-schema-registry"]
-    (service,) = jobs[job["extends"]]["services"]
-    start(create(job["variables"] | service["variables"], name=service["alias"]))
-    url = job["variables"]["BELLWETHER_SCHEMA_REGISTRY_URL"]
+    variables = GITLAB_JOBS[".bellwether-schema-registry"]["variables"]
+    start_gitlab_service(create, variables)
+    url = variables["BELLWETHER_SCHEMA_REGISTRY_URL"]
     assert create({}, name="job").execute("curl", "-sf", f"{url}/subjects").stdout == "[]"
 
 

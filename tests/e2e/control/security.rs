@@ -4,6 +4,7 @@ mod acls;
 mod logins;
 mod provider;
 mod quotas;
+mod report;
 mod tls;
 mod tools;
 

@@ -146,3 +146,65 @@ fn number_text(value: &Json) -> Option<String> {
         _ => None,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn encoded(schema: &str, value: &str) -> Result<Vec<u8>, String> {
+        let mut bytes = Vec::new();
+        encode(&Schema::parse(schema, &[]).unwrap(), &Json::parse(value).unwrap(), &mut bytes).map(|()| bytes)
+    }
+
+    fn logical(kind: &str, name: &str) -> String {
+        format!(r#"{{"type":"{kind}","name":"F","size":4,"logicalType":"{name}","precision":6,"scale":2}}"#)
+    }
+
+    #[test]
+    fn what_is_decoded_is_encoded_to_the_same_bytes() {
+        let record = r#"{"type":"record","name":"R","fields":[{"name":"next","type":["null","R"]}]}"#;
+        for (schema, bytes) in [
+            (r#""long""#, &[0x81, 0x01][..]),
+            (r#""float""#, &0.1_f32.to_le_bytes()),
+            (r#""double""#, &f64::NEG_INFINITY.to_le_bytes()),
+            (r#""bytes""#, &[0, 0xff]),
+            (r#"{"type":"array","items":"boolean"}"#, &[4, 1, 0, 0]),
+            (r#"{"type":"map","values":"bytes"}"#, &[2, 2, b'k', 2, 0xe9, 0]),
+            (r#"{"type":"enum","name":"E","symbols":["A","B"]}"#, &[2]),
+            (record, &[2, 2, 0]),
+            (&logical("int", "date"), &[0x01]),
+            (&logical("int", "time-millis"), &[0xd2, 0x0f]),
+            (&logical("long", "timestamp-micros"), &[0x01]),
+            (&logical("long", "local-timestamp-millis"), &[0xd2, 0x0f]),
+            (&logical("fixed", "decimal"), &[0xff, 0xff, 0xff, 0x9c]),
+            (r#"{"type":"fixed","name":"U","size":16,"logicalType":"uuid"}"#, &[0xab; 16]),
+        ] {
+            let shown = Schema::parse(schema, &[]).unwrap().decode(bytes).unwrap().to_string();
+            assert_eq!(encoded(schema, &shown).as_deref(), Ok(bytes), "{schema} {shown}");
+        }
+    }
+
+    #[test]
+    fn a_wrapper_chooses_the_branch_of_a_union() {
+        assert_eq!(encoded(r#"["int","long"]"#, "1"), Ok(vec![0, 2]));
+        assert_eq!(encoded(r#"["int","long"]"#, r#"{"long":1}"#), Ok(vec![2, 2]));
+    }
+
+    #[test]
+    fn a_value_that_would_change_is_refused() {
+        let record = r#"{"type":"record","name":"R","fields":[{"name":"a","type":["null","int"]}]}"#;
+        for (schema, value, error) in [
+            (record, "{}", "the field 'a' is missing"),
+            (record, r#"{"a":1,"b":1}"#, "R has no field 'b'"),
+            (record, r#"{"a":2147483648}"#, "a: 2147483648 is no value of the type int"),
+            (&logical("fixed", "decimal"), r#""1.234""#, r#""1.234" is no value of the type decimal"#),
+            (
+                &logical("int", "time-millis"),
+                r#""00:00:00.0001""#,
+                r#""00:00:00.0001" is no value of the type time-millis"#,
+            ),
+        ] {
+            assert_eq!(encoded(schema, value), Err(error.to_owned()));
+        }
+    }
+}
