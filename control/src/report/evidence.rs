@@ -1,6 +1,6 @@
 //! What a report is made from, and the questions that several rules ask of it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bellwether_registry::Registry;
@@ -31,6 +31,8 @@ pub(crate) struct Evidence {
     pub denied: Vec<NeededAcl>,
     /// The descriptions of the faults that disturb the cluster now.
     pub active_faults: Vec<String>,
+    /// The group and the client id of each consumer that was sent any record.
+    pub served: BTreeSet<(String, String)>,
     /// By topic, oldest first.
     pub last_records: BTreeMap<String, Vec<RecordView>>,
     /// The max.message.bytes of the topics that have refused a batch for its size.
@@ -74,6 +76,8 @@ impl Evidence {
             now_ms,
             ..Evidence::default()
         };
+        let served = evidence.all_readings().into_iter().filter(|reading| reading.got_records);
+        evidence.served = served.filter_map(|it| Some((it.group?.to_owned(), it.client.to_owned()))).collect();
         let details = async { tokio::join!(evidence.read_last_records(admin, registry), evidence.read_limits(admin)) };
         (evidence.last_records, evidence.size_limits) = timeout(DETAILS_WITHIN, details).await.unwrap_or_default();
         evidence
@@ -167,8 +171,10 @@ impl Evidence {
 
     /// A partition that has records, and that no consumer has fetched.
     pub(super) fn unread_partition(&self, topic: &str) -> Option<i32> {
-        let readings = self.readings(topic);
-        let is_fetched = |index: &i32| readings.iter().flat_map(|it| &it.readers).any(|(own, _)| own == index);
+        let is_fetched = |index: &i32| {
+            let partition = self.topic(topic).and_then(|topic| topic.partitions.get(index));
+            partition.is_some_and(|it| it.readers.iter().any(|reader| self.is_recent(reader.last_ms)))
+        };
         let indexes = self.view(topic)?.partitions.iter().map(|p| p.partition);
         indexes.filter(|index| self.partition_has_records(topic, *index)).find(|index| !is_fetched(index))
     }
@@ -232,9 +238,7 @@ impl Evidence {
         }
         // A consumer of several topics may well find one of them empty.
         let is_content = |reading: &Reading| {
-            let others = self.members().filter(|(group, _)| Some(*group) == reading.group);
-            let mut others = others.flat_map(|(_, member)| &member.subscription).flat_map(|other| self.readings(other));
-            others.any(|other| other.got_records && (other.group, other.client) == (reading.group, reading.client))
+            reading.group.is_some_and(|group| self.served.contains(&(group.to_owned(), reading.client.to_owned())))
         };
         let hungry = self.readings(topic).into_iter().filter(|reading| !reading.got_records && !is_content(reading));
         let hungry = hungry.max_by_key(|reading| reading.waited_ms(self));

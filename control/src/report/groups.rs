@@ -184,7 +184,7 @@ pub(super) fn disturbed(evidence: &Evidence) -> Vec<String> {
         let (topic, (index, offset, _)) =
             readings.find_map(|it| Some((it.topic, it.repeat().filter(|(.., ms)| *ms > stranger.joined_ms)?)))?;
         Some(format!(
-            "Consumers of {} and of {} share the group {}. When the second joined, the group rebalanced, and the first got \
+            "Consumers of {} and of {} share the group {}. When the second joined, the group rebalanced, and the first was sent \
              {topic}-{index}@{offset} again, which it had not committed. Give them different group ids.",
             quoted(topic),
             quoted(stranger.subscription.first()?),

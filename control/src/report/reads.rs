@@ -18,11 +18,13 @@ pub(super) fn started_at_the_end(evidence: &Evidence) -> Vec<String> {
         let members =
             evidence.members().filter(|(group, it)| Some(*group) == reading.group && it.client == reading.client);
         let started_ms = started_ms.chain(members.map(|(_, member)| member.joined_ms)).min()?;
+        let first_starts =
+            BTreeMap::from_iter(reading.readers.iter().rev().map(|(index, reader)| (index, reader.start)));
         let mut skips = Vec::new();
         for (index, reader) in reading.readers.iter().filter(|(_, reader)| evidence.is_recent(reader.began_ms)) {
             let Origin::End { written_ms } = reader.origin else { continue };
             let skipped = reader.start - evidence.partition(reading.topic, *index)?.log_start?;
-            let got_earlier = reading.readers.iter().any(|(own, other)| own == index && other.start < reader.start);
+            let got_earlier = first_starts.get(index).is_some_and(|first| *first < reader.start);
             let are_for_this_test = evidence.since_ms == 0 || evidence.is_recent(written_ms);
             if skipped > 0 && are_for_this_test && !got_earlier && (!reading.got_records || written_ms > started_ms) {
                 skips.push((*index, reader.start, skipped));
