@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <!-- Only BellwetherExtension needs it. -->
+    <!-- Only the extension and the annotations need it. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
@@ -38,6 +38,13 @@
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
       <version>5.3.39</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- Only the bean EmbeddedKafkaBroker needs it, and spring-kafka-test brings it. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+      <version>4.4.0</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -2,7 +2,6 @@ package bellwether;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -22,6 +21,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
  *
  * <p>A shared broker stops after its class. If the class inherits the field, the broker stays until all tests have run,
  * so the other subclasses find it at the same address.
+ *
+ * <p>The failure of a test gets {@link Broker#report()} as a suppressed exception.
  */
 public final class BellwetherExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
@@ -73,7 +74,10 @@ public final class BellwetherExtension
             return;
         }
         try {
-            context.getExecutionException().ifPresent(this::explain);
+            if (broker != null) {
+                context.getExecutionException()
+                        .ifPresentOrElse(failure -> FailureReport.add(failure, broker, 0), this::keepIfVerdictIsBad);
+            }
             if (classes > 0 && broker != null && broker.running()) {
                 broker.reset();
             } else {
@@ -103,17 +107,14 @@ public final class BellwetherExtension
         return broker();
     }
 
-    /** Adds the time line to a test's failure, where every report shows it. */
-    private void explain(Throwable failure) {
+    /** A bad verdict fails the test only in the reset or the stop, which leave nothing to look at. */
+    private void keepIfVerdictIsBad() {
         try {
-            List<String> lines = broker == null ? List.of() : broker.timeline();
-            if (!lines.isEmpty()) {
-                var note = new BellwetherException("Kafka time line:\n" + String.join("\n", lines), 0);
-                note.setStackTrace(new StackTraceElement[0]);
-                failure.addSuppressed(note);
+            if (FailureReport.keepsBroker() && broker.running()) {
+                broker.check();
             }
-        } catch (BellwetherException e) {
-            // If the broker has ended, there is no time line to show.
+        } catch (AssertionError verdict) {
+            FailureReport.add(verdict, broker, 0);
         }
     }
 

@@ -3,10 +3,10 @@ package bellwether;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,9 +26,6 @@ import java.util.stream.Collectors;
  * "bellwether".
  */
 public final class Broker implements AutoCloseable {
-    /** Twice the longest default heartbeat interval of a group's member. */
-    private static final Duration REJOIN = Duration.ofSeconds(10);
-
     private final Child child;
     private final Security security;
     /** A reset of a proxy leaves the groups alone. */
@@ -63,18 +60,29 @@ public final class Broker implements AutoCloseable {
         return child.address;
     }
 
-    /** A new map with the settings of kafka-clients for the addresses, TLS and the login of the first user. */
+    /** The value for bootstrap.servers of each listener, by its name. It is empty unless there are several. */
+    public Map<String, String> listeners() {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        child.listeners.forEach(listener -> addresses.put(listener.name, listener.address));
+        return addresses;
+    }
+
+    /**
+     * A new map with the settings of kafka-clients for the addresses, TLS and the login of the first user. Of several
+     * listeners, it names the first that has the protocol of these settings.
+     */
     public Map<String, Object> clientConfig() {
         return clientConfig(null);
     }
 
     /** Like {@link #clientConfig()}, for the user with this name. */
     public Map<String, Object> clientConfig(String user) {
-        Map<String, Object> config = security.clientConfig(user);
-        config.put("bootstrap.servers", address());
-        if (hasSchemaRegistry()) {
-            config.put("schema.registry.url", schemaRegistryUrl());
+        if (!child.listeners.isEmpty() && security.addressAmong(child.listeners).isEmpty()) {
+            throw new BellwetherException("the options tls and sasl imply " + security.protocol()
+                    + ", but no listener has that protocol: " + child.listeners, null);
         }
+        Map<String, Object> config = clientSettings(user);
+        config.put("bootstrap.servers", preferredAddress());
         return config;
     }
 
@@ -192,7 +200,14 @@ public final class Broker implements AutoCloseable {
 
     /** The committed records of a topic, by partition and offset, once there are at least this many. */
     public List<KafkaRecord> records(String topic, int count, Duration timeout) {
-        String query = "topic=" + URLEncoder.encode(topic, UTF_8) + "&count=" + count + "&timeout_ms=" + timeout.toMillis();
+        return records(topic, count, timeout, null, null);
+    }
+
+    /** Counts and returns only records with exactly this key, whose value contains this text. Either may be null. */
+    public List<KafkaRecord> records(String topic, int count, Duration timeout, String key, String contains) {
+        String query = "topic=" + URLEncoder.encode(topic, UTF_8) + "&count=" + count + "&timeout_ms=" + timeout.toMillis()
+                + (key == null ? "" : "&key=" + URLEncoder.encode(key, UTF_8))
+                + (contains == null ? "" : "&contains=" + URLEncoder.encode(contains, UTF_8));
         return Json.list(call("GET", "/records?all=true&" + query, null, timeout.toMillis()).get("records"), KafkaRecord::new);
     }
 
@@ -205,6 +220,16 @@ public final class Broker implements AutoCloseable {
     public List<String> timeline() {
         List<?> lines = (List<?>) call("GET", "/timeline", null, 0).get("timeline");
         return lines.stream().map(String.class::cast).collect(Collectors.toUnmodifiableList());
+    }
+
+    /** Explains a failed test: the likely cause, then topics, groups, what was refused, and the end of the time line. */
+    public String report() {
+        return report(0);
+    }
+
+    /** Like {@link #report()}, for what clients have done since this time. */
+    public String report(Instant since) {
+        return report(since.toEpochMilli());
     }
 
     /** What has gone wrong for the clients. Needs {@link Builder#verify} or {@link Builder#proxy}. */
@@ -251,9 +276,9 @@ public final class Broker implements AutoCloseable {
         try {
             check();
         } finally {
-            Map<String, Integer> members = isProxy ? Map.of() : members();
+            Rejoin rejoin = new Rejoin(isProxy ? Map.of() : state());
             showWarnings(call("POST", "/reset", Map.of("topics", List.of(topics)), 0));
-            awaitRejoin(members);
+            rejoin.await(this);
         }
     }
 
@@ -279,34 +304,29 @@ public final class Broker implements AutoCloseable {
         return child.schemaRegistryUrl != null;
     }
 
-    /** The number of members of each group that has any. */
-    private Map<String, Integer> members() {
-        Map<String, Integer> members = new LinkedHashMap<>();
-        for (Map<?, ?> group : Json.<Map<?, ?>>list(state().getOrDefault("groups", List.of()), group -> group)) {
-            members.put((String) group.get("id"), ((List<?>) group.get("members")).size());
+    /** {@link #clientConfig(String)} without bootstrap.servers. */
+    Map<String, Object> clientSettings(String user) {
+        Map<String, Object> config = security.clientConfig(user);
+        if (hasSchemaRegistry()) {
+            config.put("schema.registry.url", schemaRegistryUrl());
         }
-        members.values().removeIf(count -> count == 0);
-        return members;
+        return config;
     }
 
-    /**
-     * A member learns only from its next heartbeat that its group is gone. Until then it reads new records but cannot
-     * commit them, so it would read them again after it has joined.
-     */
-    private void awaitRejoin(Map<String, Integer> members) {
-        long deadline = System.nanoTime() + REJOIN.toNanos();
-        for (var group : members.entrySet()) {
-            Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
-            try {
-                await(Until.stable(group.getKey()).members(group.getValue()), left);
-            } catch (BellwetherException e) {
-                if (e.status() != HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
-                    throw e;
-                }
-                warn("The members of group '" + group.getKey() + "' did not join again after a reset ("
-                        + e.getMessage() + "). Close a test's consumers while they can still leave their groups.");
-            }
-        }
+    /** The address in {@link #clientConfig()}, or {@link #address} if the test has secured every listener itself. */
+    String preferredAddress() {
+        return security.addressAmong(child.listeners).orElse(address());
+    }
+
+    String report(long sinceMs) {
+        var response = call("GET", sinceMs == 0 ? "/timeline" : "/timeline?since_ms=" + sinceMs, null, 0);
+        List<?> lines = (List<?>) response.getOrDefault("report", List.of());
+        return lines.stream().map(String.class::cast).collect(Collectors.joining("\n"));
+    }
+
+    /** An interrupt does not end this wait, so neither does a test's timeout. */
+    void awaitExit() {
+        child.process.onExit().join();
     }
 
     private void warnOfUnappliedFaults() {
@@ -330,11 +350,11 @@ public final class Broker implements AutoCloseable {
         return response;
     }
 
-    private static void warn(String warning) {
+    static void warn(String warning) {
         System.getLogger("bellwether").log(System.Logger.Level.WARNING, warning);
     }
 
-    private void check() {
+    void check() {
         if (verify) {
             Verdict verdict = new Verdict(call("GET", "/verdict", null, 0));
             if (!verdict.ok()) {
@@ -382,6 +402,11 @@ public final class Broker implements AutoCloseable {
                 args.add("--topic=" + topic);
             }
             return this;
+        }
+
+        /** Sets a file of topics, schemas, records and offsets that exist at the start and after each reset. */
+        public Builder seedFile(Path file) {
+            return args("--seed-file=" + file);
         }
 
         /** Sets a broker configuration, by Kafka's name. */

@@ -9,6 +9,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,6 +30,8 @@ final class Child {
     final Process process;
     final String address;
     final String control;
+    /** Empty unless there are several for clients. */
+    final List<Listener> listeners = new ArrayList<>();
     /** Null without a Schema Registry. */
     final String schemaRegistryUrl;
     /** The warnings about the configuration. */
@@ -48,6 +51,9 @@ final class Child {
         address = field(line, "bootstrap=");
         control = field(line, "control=");
         schemaRegistryUrl = field(line, "schema-registry=");
+        for (String listener : fields(line, "listener=")) {
+            listeners.add(new Listener(listener));
+        }
         token = Objects.requireNonNullElse(field(line, "token="), inherited);
         if (address == null || control == null) {
             stop();
@@ -131,12 +137,18 @@ final class Child {
     }
 
     private static String field(String line, String prefix) {
+        List<String> values = fields(line, prefix);
+        return values.isEmpty() ? null : values.get(0);
+    }
+
+    private static List<String> fields(String line, String prefix) {
+        List<String> values = new ArrayList<>();
         for (String word : line == null ? new String[0] : line.split(" ")) {
             if (word.startsWith(prefix)) {
-                return word.substring(prefix.length());
+                values.add(word.substring(prefix.length()));
             }
         }
-        return null;
+        return values;
     }
 
     private static Thread daemon(Runnable task) {

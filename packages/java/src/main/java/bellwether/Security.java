@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** What a broker demands of its clients. It owns the temporary directory of the certificates, if there is one. */
 final class Security {
@@ -47,17 +48,28 @@ final class Security {
         return args;
     }
 
+    /** The clients' security.protocol. */
+    String protocol() {
+        return (sasl.isEmpty() ? "" : "SASL_") + (certificates == null ? "PLAINTEXT" : "SSL");
+    }
+
+    /** The address of the first listener that has the clients' protocol. */
+    Optional<String> addressAmong(List<Listener> listeners) {
+        return listeners.stream().filter(it -> it.protocol.equals(protocol())).map(it -> it.address).findFirst();
+    }
+
     /** The settings of kafka-clients, but for the address. A null user stands for the first. */
     Map<String, Object> clientConfig(String user) {
         Map<String, Object> config = new LinkedHashMap<>();
+        if (certificates != null || !sasl.isEmpty()) {
+            config.put("security.protocol", protocol());
+        }
         if (certificates != null) {
-            config.put("security.protocol", "SSL");
             config.put("ssl.truststore.type", "PEM");
             config.put("ssl.truststore.location", certificates.resolve("ca.pem").toString());
         }
         if (!sasl.isEmpty()) {
             String mechanism = sasl.split(",")[0].toUpperCase(Locale.ROOT);
-            config.put("security.protocol", certificates == null ? "SASL_PLAINTEXT" : "SASL_SSL");
             config.put("sasl.mechanism", mechanism);
             config.put("sasl.jaas.config", MODULES + login(mechanism, user) + ";");
         }

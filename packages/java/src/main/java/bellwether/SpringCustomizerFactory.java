@@ -1,18 +1,13 @@
 package bellwether;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
@@ -24,10 +19,12 @@ import org.springframework.util.ClassUtils;
 /** Carries out {@link EmbeddedBellwether}. Spring's test framework finds it in META-INF/spring.factories. */
 final class SpringCustomizerFactory implements ContextCustomizerFactory {
     /** While this thread runs a sweep, gives each new context the broker of that sweep. */
-    static final ThreadLocal<BiFunction<ConfigurableApplicationContext, Broker.Builder, Broker>> SWEEP =
+    static final ThreadLocal<BiFunction<ConfigurableApplicationContext, EmbeddedOptions, Broker>> SWEEP =
             new ThreadLocal<>();
 
-    private static final String NAME = "bellwether";
+    /** The name of the bean of type Broker. */
+    static final String NAME = "bellwether";
+
     /** From Spring 5.3 on. Older versions load this class too, even for tests without the annotation. */
     private static final boolean KNOWS_NESTED_TESTS = ClassUtils.isPresent(
             "org.springframework.test.context.TestContextAnnotationUtils",
@@ -57,14 +54,15 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
             var sweep = SWEEP.get();
-            Broker.Builder builder = builder(context.getEnvironment());
-            Broker broker = sweep == null ? builder.start() : sweep.apply(context, builder);
-            Map<String, Object> properties = clientProperties(broker);
-            properties.put("spring.kafka.bootstrap-servers", broker.address());
-            properties.put("spring.embedded.kafka.brokers", broker.address());
-            properties.put(options.bootstrapServersProperty(), broker.address());
-            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(NAME, properties));
-
+            var resolved = new EmbeddedOptions(options, context.getEnvironment()::resolveRequiredPlaceholders);
+            Broker broker = sweep == null ? resolved.builder().start() : sweep.apply(context, resolved);
+            try {
+                publish(broker, resolved, context);
+            } catch (RuntimeException e) {
+                // No bean owns the broker yet.
+                broker.stop();
+                throw e;
+            }
             if (sweep != null) {
                 // Spring does not destroy such a bean, so the broker stays for the next run.
                 context.getBeanFactory().registerSingleton(NAME, broker);
@@ -77,49 +75,20 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
             context.getBeanFactory().getBean(NAME);
         }
 
-        private Broker.Builder builder(Environment environment) {
-            Broker.Builder builder = Broker.builder().nodes(options.count());
-            builder.config("num.partitions", options.partitions());
-            if (options.schemaRegistry()) {
-                builder.schemaRegistry();
-            }
-            for (String topic : options.topics()) {
-                String name = environment.resolveRequiredPlaceholders(topic);
-                builder.topics(name.contains(":") ? name : name + ":" + options.partitions());
-            }
-            for (String line : options.brokerProperties()) {
-                parse(environment.resolveRequiredPlaceholders(line))
-                        .forEach((name, value) -> builder.config((String) name, value));
-            }
-            for (String arg : options.args()) {
-                builder.args(environment.resolveRequiredPlaceholders(arg));
-            }
-            return builder.secured(
-                    options.tls(),
-                    environment.resolveRequiredPlaceholders(options.certificates()),
-                    environment.resolveRequiredPlaceholders(options.sasl()),
-                    users(environment));
-        }
-
-        private String[] users(Environment environment) {
-            try {
-                return Stream.of(options.users()).map(environment::resolveRequiredPlaceholders).toArray(String[]::new);
-            } catch (IllegalArgumentException e) {
-                // Spring's message quotes the text, and so the password.
-                throw new IllegalArgumentException("cannot resolve a placeholder in the users of @EmbeddedBellwether");
+        private static void publish(Broker broker, EmbeddedOptions options, ConfigurableApplicationContext context) {
+            Map<String, Object> properties = clientProperties(broker);
+            properties.put("spring.kafka.bootstrap-servers", broker.preferredAddress());
+            properties.putAll(options.addressProperties(broker));
+            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(NAME, properties));
+            System.getProperties().putAll(options.addressProperties(broker));
+            if (SpringKafka.isPresent()) {
+                Object bean = EmbeddedKafkaProxy.create(broker, options);
+                context.getBeanFactory().registerSingleton(SpringKafka.BEAN_NAME, bean);
             }
         }
 
-        /** Stops the broker if it fails, because no bean owns the broker yet. */
         private static Map<String, Object> clientProperties(Broker broker) {
-            Map<String, Object> config;
-            try {
-                config = broker.clientConfig();
-            } catch (BellwetherException e) {
-                broker.stop();
-                throw e;
-            }
-            config.remove("bootstrap.servers");
+            Map<String, Object> config = broker.clientSettings(null);
             Map<String, Object> properties = new HashMap<>();
             config.forEach((name, value) -> properties.put("spring.kafka.properties." + name, value));
             // Spring Boot prefers this one, which the application may have set for production.
@@ -132,16 +101,6 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
                     String name = "spring.kafka." + client + ".properties.schema.registry.url";
                     properties.put(name, broker.schemaRegistryUrl());
                 }
-            }
-            return properties;
-        }
-
-        private static Properties parse(String line) {
-            Properties properties = new Properties();
-            try {
-                properties.load(new StringReader(line));
-            } catch (IOException e) {
-                throw new BellwetherException("cannot read the broker property " + line, e);
             }
             return properties;
         }

@@ -84,11 +84,10 @@ final class SpringSweepSession extends SweepSession {
     }
 
     /** The first context starts the broker, because only its environment can resolve the options' placeholders. */
-    private Broker lendBroker(ConfigurableApplicationContext context, Broker.Builder builder) {
+    private Broker lendBroker(ConfigurableApplicationContext context, EmbeddedOptions options) {
         contexts.add(context);
         if (broker == null) {
-            int count = SpringCustomizerFactory.optionsOf(test.getRequiredTestClass()).count();
-            start(builder.nodes(Math.max(count, sweep.nodes())));
+            start(options.builder().nodes(Math.max(options.count(), sweep.nodes())));
         }
         return broker;
     }

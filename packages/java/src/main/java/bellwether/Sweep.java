@@ -45,6 +45,9 @@ public @interface Sweep {
     /** Users, each as NAME:PASSWORD. */
     String[] users() default {};
 
+    /** The path of a file of topics, schemas, records and offsets that exist at the start of each run. */
+    String seedFile() default "";
+
     /** Further command-line arguments of the broker, such as {@code -cnum.partitions=2}. */
     String[] args() default {};
 

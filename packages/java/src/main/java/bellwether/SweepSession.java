@@ -1,5 +1,6 @@
 package bellwether;
 
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,9 @@ class SweepSession {
                 "topics", List.of(sweep.topics()));
         if (sweep.schemaRegistry()) {
             builder.schemaRegistry();
+        }
+        if (!sweep.seedFile().isEmpty()) {
+            builder.seedFile(Path.of(sweep.seedFile()));
         }
         builder.secured(sweep.tls(), sweep.certificates(), sweep.sasl(), sweep.users());
         broker = builder.args("--quick-coordinators").args(sweep.args()).start();
