@@ -30,8 +30,8 @@ const LAYERS: [(&str, &str); 3] = [
     ),
     (
         "control/src/",
-        "error spelling names target admin fields summary requests faults upstream local proxy application verdict \
-         service sweep runner metrics page http client",
+        "error clock spelling names target admin fields summary activity requests faults upstream local proxy \
+         application verdict report seed service sweep runner metrics page http client",
     ),
     (
         "tools/lint/src/",

@@ -49,7 +49,7 @@ impl From<Vec<NewTopic>> for Seed {
 }
 
 impl Seed {
-    /// Reads a seed file. A topic in `requested` keeps its partitions and replicas, also if the file names it.
+    /// Reads a seed file. The topics in `requested` also exist where the file is not applied.
     pub fn read(path: &Path, requested: Vec<NewTopic>) -> Result<Seed, Error> {
         let seed = file::read(path).map_err(Error::Invalid)?;
         Ok(Seed { requested, ..seed })
@@ -59,16 +59,40 @@ impl Seed {
         !self.name.is_empty()
     }
 
-    /// The topics to create, with those of the file or without them.
-    pub(crate) fn topics(&self, with_file: bool) -> Vec<NewTopic> {
-        let mut topics = self.requested.clone();
-        for SeededTopic { topic: seeded, .. } in self.topics.iter().filter(|_| with_file) {
-            match topics.iter_mut().find(|topic| topic.name == seeded.name) {
-                Some(topic) => topic.configs.extend(seeded.configs.clone()),
-                None => topics.push(seeded.clone()),
+    /// The topics that exist even if the file is not applied.
+    pub(crate) fn requested(&self) -> &[NewTopic] {
+        &self.requested
+    }
+
+    /// Adds the file's topics. One that is there already gets what it does not set itself. One partition is the default, and
+    /// so counts as not set.
+    pub(crate) fn add_topics(&self, topics: &mut Vec<NewTopic>) -> Result<(), Error> {
+        for SeededTopic { line, topic: seeded, records, .. } in &self.topics {
+            let Some(topic) = topics.iter_mut().find(|topic| topic.name == seeded.name) else {
+                topics.push(seeded.clone());
+                continue;
+            };
+            topic.partitions = if topic.partitions == 1 { seeded.partitions } else { topic.partitions };
+            topic.replicas = topic.replicas.or(seeded.replicas);
+            topic.configs = seeded.configs.clone().into_iter().chain(std::mem::take(&mut topic.configs)).collect();
+            let offsets =
+                self.offsets.iter().filter(|offset| offset.topic == topic.name).map(|offset| offset.partition);
+            let highest = records.iter().map(|record| record.partition).chain(offsets).max().flatten();
+            if let Some(highest) = highest.filter(|highest| *highest >= topic.partitions) {
+                return Err(self.at(
+                    *line,
+                    format!("the seed uses partition {highest}, but the topic is to have {}", topic.partitions),
+                ));
             }
         }
-        topics
+        Ok(())
+    }
+
+    /// Adds the line of the topic that an error names.
+    pub(crate) fn locate(&self, error: Error) -> Error {
+        let named =
+            self.topics.iter().find(|seeded| error.to_string().contains(&format!("topic {:?}", seeded.topic.name)));
+        named.map_or(error.clone(), |seeded| self.at(seeded.line, error))
     }
 
     /// Refuses a topic with more replicas than there are brokers.

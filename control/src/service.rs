@@ -4,6 +4,7 @@
 mod inject;
 mod records;
 mod report;
+mod start;
 mod topics;
 mod wait;
 
@@ -91,7 +92,7 @@ impl ControlService {
         seed: impl Into<Seed>,
     ) -> Arc<ControlService> {
         let seed = seed.into();
-        requests.announce(&seed.topics(false));
+        requests.announce(seed.requested());
         let faults = Faults::new(target, requests.clone());
         let admin = Admin::new(Arc::new(faults.clone()));
         Arc::new(ControlService {
@@ -108,35 +109,6 @@ impl ControlService {
             changes: Semaphore::new(MAX_CHANGES),
             waits: Semaphore::new(MAX_WAITS),
         })
-    }
-
-    /// Creates the topics, unless they exist, and applies the seed file if the cluster has no topics at all. In a cluster of
-    /// several processes, first waits for the brokers that the topics need.
-    pub async fn prepare(&self) -> Result<(), Error> {
-        let processes = self.faults.processes();
-        if self.seed.has_file() && processes.is_some_and(|processes| !processes.may_be_alone) {
-            return Err(Error::Refused(
-                "a seed file needs all nodes in one process: start the broker with --nodes".into(),
-            ));
-        }
-        self.seed.check_replicas(self.faults.brokers().len())?;
-        let is_seeded = self.seed.has_file() && !self.admin.has_topics().await?;
-        let topics = self.seed.topics(is_seeded);
-        match processes.filter(|_| !topics.is_empty()) {
-            Some(processes) => self.admin.ensure_when_joined(&topics, processes).await?,
-            None => drop(self.admin.ensure_topics(&topics).await?),
-        }
-        if is_seeded && let Err(error) = self.seed.write(&self.admin, &self.registry).await {
-            // A data directory with half of the seed would never get the rest.
-            self.faults.reset().await?;
-            return Err(error);
-        }
-        Ok(())
-    }
-
-    /// Whether a reset applies the seed file. It does not if it leaves the data of an earlier run.
-    fn resets_to_seed_file(&self) -> bool {
-        self.faults.kept_topics().is_none_or(|kept| kept.is_empty())
     }
 
     /// A sentence for each listed fault that has not been applied to any request.
@@ -189,7 +161,11 @@ impl ControlService {
 
     /// The topics that a reset with these fields creates.
     pub(crate) fn topics_after_reset(&self, values: &Values) -> Result<Vec<NewTopic>, Error> {
-        topics::after_reset(values, &self.seed.topics(self.resets_to_seed_file()), self.faults.brokers().len())
+        let mut topics = topics::after_reset(values, self.seed.requested(), self.faults.brokers().len())?;
+        if self.resets_to_seed_file() {
+            self.seed.add_topics(&mut topics)?;
+        }
+        Ok(topics)
     }
 
     /// Empties the cluster, and creates these topics.

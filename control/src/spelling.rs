@@ -61,9 +61,17 @@ pub(crate) fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
 }
 
 /// Whether one name looks like a typing mistake for the other. Names that differ only in a number, such as `orders-1`
-/// and `orders-2`, do not.
+/// and `orders-2`, or in a last letter that counts, such as `topicA` and `topicB`, do not.
 pub(crate) fn is_near_miss(one: &str, other: &str) -> bool {
-    let without_digits = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
+    let without_counter = |name: &str| {
+        let counts = matches!(
+            name.as_bytes(),
+            [.., b'_' | b'-' | b'.', b'a'..=b'z'] | [.., b'a'..=b'z' | b'_' | b'-' | b'.', b'A'..=b'Z']
+        );
+        let mut letters = name.replace(|c: char| c.is_ascii_digit(), "");
+        letters.truncate(letters.len() - usize::from(counts));
+        letters
+    };
     let without_separators = |name: &str| name.replace(['_', '-', '.', ' '], "").to_lowercase();
     let (a, b) = (without_separators(one), without_separators(other));
     let allowed = match a.len().min(b.len()) {
@@ -71,7 +79,7 @@ pub(crate) fn is_near_miss(one: &str, other: &str) -> bool {
         4..=8 => 1,
         _ => 2,
     };
-    without_digits(one) != without_digits(other)
+    without_counter(one) != without_counter(other)
         && a.len().abs_diff(b.len()) <= allowed
         && strsim::osa_distance(&a, &b) <= allowed
 }
@@ -86,9 +94,15 @@ mod tests {
         {
             assert!(is_near_miss(one, other), "{one} {other}");
         }
-        for (one, other) in
-            [("orders", "orders"), ("t-1", "t-22"), ("in", "on"), ("orders", "offers"), ("input", "output")]
-        {
+        for (one, other) in [
+            ("orders", "orders"),
+            ("t-1", "t-22"),
+            ("topicA", "topicB"),
+            ("topic-a", "topic-b"),
+            ("in", "on"),
+            ("orders", "offers"),
+            ("input", "output"),
+        ] {
             assert!(!is_near_miss(one, other), "{one} {other}");
         }
     }

@@ -1,7 +1,7 @@
 //! Where each consumer started in a partition, why there, and how far it has got.
 //!
 //! A fetch names no group, and several consumers may share a client id. So a reader is a connection that fetches a
-//! partition. It belongs to the group whose committed offset its client id asked for just before.
+//! partition. It belongs to the group whose committed offset its client id asked for just before, or to one of several.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,7 +19,8 @@ const MAX_READERS: usize = 64;
 #[derive(Clone)]
 pub(crate) struct Reader {
     pub client: String,
-    pub group: Option<String>,
+    /// Its group, or none, or all that it may belong to.
+    pub groups: BTreeSet<String>,
     pub connection: ConnectionState,
     pub reads_uncommitted: bool,
     /// The offset of its first fetch.
@@ -51,8 +52,9 @@ pub(crate) enum Origin {
 /// The offsets that clients have been told, and that no reader has started from.
 #[derive(Clone, Default)]
 pub(super) struct OffsetsTold {
-    /// The client id, the group, and its committed offset or -1. Oldest first.
-    committed: Vec<(String, String, i64)>,
+    /// The client id, the group, and its committed offset or -1. Oldest first. There are several groups once a reader has
+    /// started that could have been of any of them.
+    committed: Vec<(String, BTreeSet<String>, i64)>,
     /// By client id, the partition's end and the time of the last write before it.
     ends: BTreeMap<String, (i64, u64)>,
 }
@@ -94,11 +96,15 @@ impl Activity {
             for told in topic.structs("partitions").filter(|told| told.int("error_code") == Some(0)) {
                 let (Some(name), Some(index)) = (&name, told.int("partition_index")) else { continue };
                 let committed = &mut self.partition(name, index as i32).offsets_told.committed;
-                committed.retain(|(client, of, _)| (client, of) != (&summary.client, group));
+                committed.retain(|(client, of, _)| *client != summary.client || !of.contains(group));
                 if committed.len() == MAX_READERS {
                     committed.remove(0);
                 }
-                committed.push((summary.client.clone(), group.clone(), told.int("committed_offset").unwrap_or(-1)));
+                committed.push((
+                    summary.client.clone(),
+                    [group.clone()].into(),
+                    told.int("committed_offset").unwrap_or(-1),
+                ));
             }
         }
     }
@@ -143,7 +149,8 @@ impl Partition {
     fn fetch(&mut self, summary: &RequestSummary, offset: i64, now: u64) -> Option<Origin> {
         let Partition { readers, offsets_told: OffsetsTold { committed, ends }, .. } = self;
         let (client, connection) = (&summary.client, &summary.connection_state);
-        let told = committed.iter().rposition(|(to, _, told)| to == client && [-1, offset].contains(told));
+        let fits = |(to, _, told): &(String, _, i64)| to == client && [-1, offset].contains(told);
+        let told = committed.iter().rposition(fits);
         let is_reconnected = |reader: &Reader| told.is_none() && reader.client == *client && reader.position == offset;
         let known = readers.iter().rposition(|reader| reader.connection == *connection);
         if let Some(reader) =
@@ -154,13 +161,18 @@ impl Partition {
                 reader.went_back = Some((offset, times.saturating_add(1), now));
             }
             (reader.connection, reader.position, reader.last_ms) = (connection.clone(), offset, now);
-            committed.retain(|(to, group, _)| to != client || Some(group) != reader.group.as_ref());
+            committed.retain(|(to, groups, _)| to != client || reader.groups.len() > 1 || *groups != reader.groups);
             return None;
         }
-        let (group, committed) = told.map(|at| committed.remove(at)).map(|(_, group, told)| (group, told)).unzip();
-        let origin = match ends.remove(client) {
-            _ if committed == Some(offset) => Origin::Committed,
-            Some((end, written_ms)) if end == offset => Origin::End { written_ms },
+        let groups =
+            BTreeSet::from_iter(committed.iter().filter(|it| fits(it)).flat_map(|(_, groups, _)| groups).cloned());
+        committed.iter_mut().filter(|it| fits(it)).for_each(|(_, own, _)| own.clone_from(&groups));
+        let origin = match (told.map(|at| committed.remove(at)), ends.get(client)) {
+            (Some((.., told)), _) if told == offset => Origin::Committed,
+            (_, Some(&(end, written_ms))) if end == offset => {
+                ends.remove(client);
+                Origin::End { written_ms }
+            }
             _ => Origin::Other,
         };
         if readers.len() == MAX_READERS {
@@ -168,7 +180,7 @@ impl Partition {
         }
         readers.push(Reader {
             client: client.clone(),
-            group,
+            groups,
             connection: connection.clone(),
             reads_uncommitted: summary.reads_uncommitted,
             start: offset,

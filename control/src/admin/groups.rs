@@ -102,6 +102,15 @@ impl Admin {
         codes.try_for_each(|code| succeeded("describing the transaction", code, None))
     }
 
+    /// Whether the coordinator has aborted the latest transaction with this id, or is aborting it.
+    pub(crate) async fn has_aborted(&self, id: &str) -> Result<bool, Error> {
+        let key = Key::Transaction(id.into());
+        let node = self.existing_partition_of(&key).await?.led(key.topic())?;
+        let response =
+            self.ask(node, DescribeTransactionsRequest::default().with_transactional_ids(vec![text(id)])).await?;
+        Ok(response.transaction_states.iter().any(|state| state.transaction_state.ends_with("Abort")))
+    }
+
     /// A group without its offsets.
     pub(crate) async fn group(&self, id: &str) -> Result<GroupView, Error> {
         let missing = || Error::NotFound(format!("there is no group {id:?}"));

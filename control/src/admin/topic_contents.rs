@@ -47,14 +47,14 @@ impl Admin {
     }
 
     /// The records that a consumer with `read_committed` gets and that match, by partition and offset, once there are at
-    /// least `count`.
+    /// least `count`. Also returns the number of partitions.
     pub(crate) async fn committed_records(
         &self,
         topic: &str,
         (count, matches): (usize, &(dyn Fn(&RecordView) -> bool + Sync)),
         limit: Duration,
         registry: Option<&Registry>,
-    ) -> Result<Vec<RecordView>, Error> {
+    ) -> Result<(Vec<RecordView>, usize), Error> {
         retry(limit, || async {
             let partitions =
                 self.measured(topic).await.map_err(|error| if count > 0 { not_yet(error) } else { error })?;
@@ -70,7 +70,7 @@ impl Admin {
                     format!("topic {topic:?} has {} of {count} records that match, and {others} that do not", all.len())
                 }
             })?;
-            Ok(all)
+            Ok((all, partitions.len()))
         })
         .await
     }

@@ -10,7 +10,7 @@ use bellwether_wire::messages::{CreateTopicsRequest, DeleteTopicsRequest};
 use bellwether_wire::{LONGEST_STRING, ResponseError};
 use tokio::time::Instant;
 
-use super::{Admin, SLOW, STEP, TopicView, retry, succeeded, text};
+use super::{Admin, SLOW, STEP, TopicView, require, retry, succeeded, text};
 use crate::error::Error;
 use crate::spelling::{quote, unknown};
 
@@ -141,10 +141,7 @@ impl Admin {
             if Instant::now() >= deadline {
                 return Err(Error::TimedOut(format!("a client keeps creating topic {name:?} before the reset can")));
             }
-            let names = missing.iter().map(|topic| text(&topic.name)).collect();
-            let request =
-                DeleteTopicsRequest::default().with_topic_names(names).with_timeout_ms(SLOW.as_millis() as i32);
-            retry(STEP, || async { self.ask(self.any_node().await?, request.clone()).await }).await?;
+            self.request_deletion(&names_of(&missing)).await?;
         }
         let names = names_of(topics);
         retry(STEP, || async {
@@ -184,10 +181,27 @@ impl Admin {
         .await
     }
 
-    /// Whether the cluster has any topic, even an internal one.
-    pub(crate) async fn has_topics(&self) -> Result<bool, Error> {
-        retry(STEP, || async { Ok(!self.ask(self.any_node().await?, request::all_topics()).await?.topics.is_empty()) })
-            .await
+    /// The names of all topics, also of the internal ones.
+    pub(crate) async fn topic_names(&self) -> Result<Vec<String>, Error> {
+        let all = retry(STEP, || async { self.ask(self.any_node().await?, request::all_topics()).await }).await?;
+        Ok(all.topics.into_iter().filter_map(|topic| Some(topic.name?.to_string())).collect())
+    }
+
+    /// Returns when no broker lists the topic any more.
+    pub(crate) async fn delete_topic(&self, name: &str) -> Result<(), Error> {
+        self.request_deletion(&[name]).await?;
+        retry(STEP, || async {
+            require(self.metadata(Some(&[name])).await.topic(name).is_err(), || {
+                format!("topic {name:?} is still listed")
+            })
+        })
+        .await
+    }
+
+    async fn request_deletion(&self, names: &[&str]) -> Result<(), Error> {
+        let names = names.iter().map(|name| text(name)).collect();
+        let request = DeleteTopicsRequest::default().with_topic_names(names).with_timeout_ms(SLOW.as_millis() as i32);
+        retry(STEP, || async { self.ask(self.any_node().await?, request.clone()).await }).await.map(drop)
     }
 
     async fn check_absent(&self, names: &[&str]) -> Result<(), Error> {

@@ -35,6 +35,8 @@ pub(crate) struct Evidence {
     pub served: BTreeSet<(String, String)>,
     /// By topic, oldest first.
     pub last_records: BTreeMap<String, Vec<RecordView>>,
+    /// The ids of the transactions that no request has ended, but that their coordinators have aborted.
+    pub expired: BTreeSet<String>,
     /// The max.message.bytes of the topics that have refused a batch for its size.
     pub size_limits: BTreeMap<String, String>,
 }
@@ -42,6 +44,7 @@ pub(crate) struct Evidence {
 /// What one consumer, or one client id's consumers in a group, did in a topic.
 pub(super) struct Reading<'a> {
     pub topic: &'a str,
+    /// `None` if it has no group, or could be of several.
     pub group: Option<&'a str>,
     pub client: &'a str,
     /// With their partitions. The readers of a partition come in the order of their starts.
@@ -78,8 +81,15 @@ impl Evidence {
         };
         let served = evidence.all_readings().into_iter().filter(|reading| reading.got_records);
         evidence.served = served.filter_map(|it| Some((it.group?.to_owned(), it.client.to_owned()))).collect();
-        let details = async { tokio::join!(evidence.read_last_records(admin, registry), evidence.read_limits(admin)) };
-        (evidence.last_records, evidence.size_limits) = timeout(DETAILS_WITHIN, details).await.unwrap_or_default();
+        let details = async {
+            tokio::join!(
+                evidence.read_last_records(admin, registry),
+                evidence.read_limits(admin),
+                evidence.find_expired(admin)
+            )
+        };
+        (evidence.last_records, evidence.size_limits, evidence.expired) =
+            timeout(DETAILS_WITHIN, details).await.unwrap_or_default();
         evidence
     }
 
@@ -109,6 +119,15 @@ impl Evidence {
             }
         }
         limits
+    }
+
+    async fn find_expired(&self, admin: &Admin) -> BTreeSet<String> {
+        let asked = self
+            .activity
+            .transactions
+            .keys()
+            .map(|id| async move { admin.has_aborted(id).await.ok()?.then(|| id.clone()) });
+        join_all(asked).await.into_iter().flatten().collect()
     }
 
     /// Whether something happened at this time, and during the test.
@@ -209,13 +228,13 @@ impl Evidence {
         let mut by_consumer = BTreeMap::<_, Vec<_>>::new();
         for (index, partition) in self.topic(topic).into_iter().flat_map(|topic| &topic.partitions) {
             for reader in partition.readers.iter().filter(|reader| self.is_recent(reader.last_ms)) {
-                by_consumer
-                    .entry((reader.group.as_deref(), reader.client.as_str()))
-                    .or_default()
-                    .push((*index, reader));
+                // Consumers of unknown groups are told apart by their connections.
+                let port = (reader.groups.len() > 1).then_some(reader.connection.port);
+                by_consumer.entry((&reader.groups, reader.client.as_str(), port)).or_default().push((*index, reader));
             }
         }
-        let reading = |((group, client), readers): (_, Vec<(i32, &'a Reader)>)| {
+        let reading = |((groups, client, _), readers): ((&'a BTreeSet<String>, _, _), Vec<(i32, &'a Reader)>)| {
+            let group = groups.first().filter(|_| groups.len() == 1).map(String::as_str);
             let got_records = readers.iter().any(|(_, reader)| self.is_recent(reader.delivered_ms));
             Reading { topic, group, client, readers, got_records }
         };
@@ -253,7 +272,12 @@ impl Evidence {
 
 impl Reading<'_> {
     pub(super) fn who(&self) -> String {
-        self.group.map_or_else(|| client(self.client), |group| format!("the group {}", quoted(group)))
+        let groups = self.readers.first().into_iter().flat_map(|(_, reader)| &reader.groups);
+        match Vec::from_iter(groups.map(|group| quoted(group))).as_slice() {
+            [] => client(self.client),
+            [only] => format!("the group {only}"),
+            several => format!("a consumer of the group {}", several.join(" or ")),
+        }
     }
 
     /// The partition and the offset from which it fetched records that it had been sent before, and when.

@@ -75,7 +75,10 @@ pub(super) fn left_running(evidence: &Evidence) -> Vec<String> {
             (false, 0) => "It does not poll, so the group waits for it",
             (false, _) => "It takes partitions and records from this test's consumer",
         };
-        Some(format!("{} was left behind by an earlier test. {harm}.", capital(&member(group, old))))
+        Some(format!(
+            "{} is older than this test, and may be left over from an earlier one. {harm}.",
+            capital(&member(group, old))
+        ))
     };
     Vec::from_iter(consumers(evidence).filter(|(_, own)| evidence.is_recent(own.joined_ms)).find_map(cause))
 }

@@ -25,7 +25,7 @@ pub(super) fn started_at_the_end(evidence: &Evidence) -> Vec<String> {
             let Origin::End { written_ms } = reader.origin else { continue };
             let skipped = reader.start - evidence.partition(reading.topic, *index)?.log_start?;
             let got_earlier = first_starts.get(index).is_some_and(|first| *first < reader.start);
-            let are_for_this_test = evidence.since_ms == 0 || evidence.is_recent(written_ms);
+            let are_for_this_test = evidence.is_recent(written_ms);
             if skipped > 0 && are_for_this_test && !got_earlier && (!reading.got_records || written_ms > started_ms) {
                 skips.push((*index, reader.start, skipped));
             }
@@ -98,8 +98,9 @@ pub(super) fn missed_records(evidence: &Evidence) -> Vec<String> {
             ));
         }
         let group = evidence.activity.groups.get(reading.group?)?;
-        // A test that commits, and then starts another consumer, usually expects it to get nothing.
-        let cause = resumed_at_the_end(evidence, reading).filter(|_| !evidence.is_recent(group.committed_ms))?;
+        // A test that commits or sets offsets, and then starts a consumer, usually expects it to get nothing.
+        let cause =
+            resumed_at_the_end(evidence, reading).filter(|_| (1..evidence.since_ms).contains(&group.committed_ms))?;
         Some(format!("{cause} auto.offset.reset applies only to a group without offsets: use a new group id."))
     };
     evidence.all_readings().iter().filter_map(cause).collect()

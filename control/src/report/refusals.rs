@@ -165,7 +165,12 @@ fn too_large(evidence: &Evidence, refusal: &Refusal, id: &str, topic: &str) -> O
 fn created_too_late(evidence: &Evidence, refusal: &Refusal, name: &str) -> Option<String> {
     let (topic, partitions) = (evidence.topic(name), evidence.view(name)?.partitions.len());
     let creation = topic.and_then(|topic| topic.creation.as_ref()).filter(|creation| evidence.is_recent(creation.ms));
-    let is_last_word = evidence.activity.clients.values().all(|client| client.work_ms <= refusal.last_ms);
+    let is_last_word = evidence.activity.clients.values().all(|client| client.work_ms <= refusal.last_ms)
+        && evidence
+            .activity
+            .topics
+            .values()
+            .all(|topic| topic.read_by_call_ms.max(topic.committed_ms) < refusal.last_ms);
     match creation {
         Some(creation) if creation.is_automatic => Some(format!(
             "The topic had been created automatically, with {}, when {} asked for it.",

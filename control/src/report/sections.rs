@@ -44,13 +44,14 @@ pub(super) fn shown_topics(evidence: &Evidence) -> Vec<&str> {
 pub(super) fn topics(evidence: &Evidence) -> Vec<String> {
     first(shown_topics(evidence), TOPICS, "topic", |name| {
         let Some(view) = evidence.view(name) else { return vec![format!("{name}: no broker reports it")] };
-        let size = match view.partitions.iter().all(|p| p.high_watermark.is_some()) {
-            true => counted(view.partitions.iter().map(records_in).sum::<i64>(), "offset"),
-            false => "a leader does not respond".to_owned(),
+        let markers = if evidence.topic(name).is_some_and(|topic| topic.marker_ms > 0) { " or markers" } else { "" };
+        let size = match view.partitions.iter().map(|p| p.high_watermark).sum::<Option<i64>>() {
+            Some(0) => "empty".to_owned(),
+            Some(count) => format!("{}{markers} written", counted(count, "record")),
+            None => "a leader does not respond".to_owned(),
         };
         let creation = evidence.topic(name).and_then(|topic| topic.creation.as_ref()).filter(|it| it.is_automatic);
         let creation = creation.map(|creation| format!(", created automatically for {}", client(&creation.client)));
-        let size = if size == "0 offsets" { "empty" } else { &size };
         let heading =
             format!("{name}: {}, {size}{}", counted(view.partitions.len(), "partition"), creation.unwrap_or_default());
         let records =
@@ -76,22 +77,22 @@ fn record(topic: &str, RecordView { partition, offset, key, value, aborted, .. }
     )
 }
 
-/// The groups that were used during the test, and the consumers without a group.
+/// The groups that were used during the test, and the consumers without a known group.
 pub(super) fn groups(evidence: &Evidence) -> Vec<String> {
     let readings = evidence.all_readings();
     let used = evidence.activity.groups.iter().filter(|(_, group)| evidence.is_recent(group.contacted_ms));
     let mut consumers = BTreeSet::from_iter(used.map(|(id, _)| Ok(id.as_str())));
-    consumers.extend(readings.iter().map(|reading| reading.group.ok_or(reading.client)));
+    consumers.extend(readings.iter().map(|reading| reading.group.ok_or_else(|| reading.who())));
     first(consumers.into_iter().collect(), GROUPS, "group", |consumer| {
         let view = evidence.state.groups.iter().find(|view| Ok(view.id.as_str()) == consumer);
-        let heading = match (consumer, view) {
+        let heading = match (&consumer, view) {
             (Ok(id), Some(view)) => {
                 format!("{id}: {}, {}, lag {}", view.state, counted(view.members.len(), "member"), view.lag)
             }
             (Ok(id), None) => format!("{id}: no coordinator reports it"),
-            (Err(id), _) => format!("{}, without a group", client(id)),
+            (Err(who), _) => format!("{who}:"),
         };
-        let own = readings.iter().filter(|reading| reading.group.ok_or(reading.client) == consumer);
+        let own = readings.iter().filter(|reading| reading.group.ok_or_else(|| reading.who()) == consumer);
         std::iter::once(heading)
             .chain(positions(evidence, view, own).into_iter().map(|line| format!("  {line}")))
             .collect()

@@ -1,5 +1,6 @@
 //! Causes in a topic: it is misspelt or missing, nothing was written to it, or an earlier test has written to it.
 
+use super::evidence::Reading;
 use super::{Evidence, capital, client, quoted};
 use crate::activity::Lookup;
 use crate::spelling::is_near_miss;
@@ -93,41 +94,30 @@ pub(super) fn missing(evidence: &Evidence) -> Vec<String> {
     missing.filter(|name| !is_explained(name)).filter_map(cause).collect()
 }
 
-/// A consumer of this test got both its records and those of an earlier test.
+/// A consumer of this test got both its records and older ones.
 pub(super) fn polluted(evidence: &Evidence) -> Vec<String> {
-    let mut causes = Vec::new();
-    for reading in evidence.all_readings().iter().filter(|reading| reading.got_records) {
-        let Some(topic) = evidence.topic(reading.topic) else { continue };
-        let mut writers = topic.writers.iter().filter(|(_, writer)| evidence.is_recent(writer.last_ms));
-        let has_own_writer = writers.clone().any(|(_, writer)| evidence.is_recent(writer.started_ms));
-        let old_writer = writers.find(|(_, writer)| has_own_writer && !evidence.is_recent(writer.started_ms));
-        let old_record = reading.readers.iter().find_map(|(index, reader)| {
+    let cause = |reading: &Reading| {
+        let (name, topic) =
+            (reading.topic, evidence.topic(reading.topic).filter(|_| evidence.has_records(reading.topic))?);
+        let (index, offset) = reading.readers.iter().find_map(|(index, reader)| {
             let (written_ms, offset) = topic.partitions.get(index)?.first_write?;
             let got_it = evidence.is_recent(reader.began_ms) && (reader.start..reader.position).contains(&offset);
-            (got_it && !evidence.is_recent(written_ms) && evidence.has_records(reading.topic))
-                .then_some((index, offset))
-        });
-        let (who, name) = (reading.who(), reading.topic);
-        if let Some((id, _)) = old_writer {
-            let writer = capital(&client(id));
-            causes.push(format!(
-                "{writer} was left running by an earlier test, and still writes to {}, which {who} reads.",
-                quoted(name)
-            ));
-        } else if let Some((index, offset)) = old_record {
-            causes.push(format!(
-                "{} also got records from before this test, from {name}-{index}@{offset} on.",
-                capital(&who)
-            ));
-        }
-    }
-    causes
+            (got_it && !evidence.is_recent(written_ms)).then_some((index, offset))
+        })?;
+        Some(format!(
+            "{} also got records from before this test, from {name}-{index}@{offset} on.",
+            capital(&reading.who())
+        ))
+    };
+    evidence.all_readings().iter().filter_map(cause).collect()
 }
 
 /// A producer has started up and asked for a topic, but its records never came.
 pub(super) fn never_flushed(evidence: &Evidence) -> Vec<String> {
     let cause = |name: &String| {
-        let topic = evidence.topic(name).filter(|_| !evidence.has_records(name))?;
+        let topic = evidence
+            .topic(name)
+            .filter(|topic| topic.partitions.values().all(|it| !evidence.is_recent(it.written_ms)))?;
         let has_sent = topic.writers.values().any(|writer| evidence.is_recent(writer.last_ms));
         let waiter = evidence.waiter(name);
         let is_producer = |(id, lookup): &(&String, &Lookup)| {

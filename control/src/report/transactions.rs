@@ -12,7 +12,13 @@ pub(super) fn open(evidence: &Evidence) -> Vec<String> {
         let is_waited_for = |topic: &String| evidence.waiter(topic).is_some();
         let is_stuck = evidence.is_recent(open.last_ms) && (age_ms >= OPEN_TOO_LONG_MS || open.connection.is_closed());
         let mut firsts = open.first_records.iter();
-        if let Some((topic, (partition, offset))) = firsts.find(|(topic, _)| is_stuck || is_waited_for(topic)) {
+        if evidence.expired.contains(id) {
+            let what = format!("The transaction {} of {} was never committed", quoted(id), client(&open.client));
+            let is_of_test = evidence.is_recent(open.last_ms);
+            causes.extend(
+                is_of_test.then(|| format!("{what}, and the broker has aborted it, as after transaction.timeout.ms.")),
+            );
+        } else if let Some((topic, (partition, offset))) = firsts.find(|(topic, _)| is_stuck || is_waited_for(topic)) {
             causes.push(format!(
                 "The transaction {} of {} is still open after {}. Until it is committed, read_committed consumers get \
                  nothing from {topic}-{partition}@{offset} on.",

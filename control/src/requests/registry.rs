@@ -105,8 +105,9 @@ impl Requests {
     }
 
     fn note_registry_response(&self, request: &RegistryRequest, response: &Response) {
-        // Clients ask for a subject's own settings although it seldom has any.
-        if response.status == 404 && request.path.first().is_some_and(|first| first == "config" || first == "mode") {
+        // Clients ask for a subject's own settings although it seldom has any, and tests delete what may not exist.
+        let is_setting = request.path.first().is_some_and(|first| first == "config" || first == "mode");
+        if response.status == 404 && (is_setting || request.method == "DELETE") {
             return;
         }
         let error = (response.status >= 400).then(|| serde_json::from_str::<Value>(&response.body).unwrap_or_default());

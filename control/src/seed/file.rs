@@ -10,15 +10,16 @@ use serde::de::IgnoredAny;
 use serde_json::{Value, json};
 use serde_saphyr::Spanned;
 
-use super::json_text::JsonText;
-use super::record::{Data, Record};
+use super::json_text::{self, Tree, spelling};
+use super::record::{self, FORMS, Record};
 use super::{Seed, SeededOffset, SeededTopic};
 use crate::admin::{NewTopic, Position};
 use crate::fields::MAX_PARTITIONS;
-use crate::spelling::{printable, quote, unknown};
+use crate::spelling::{printable, quote};
 
 const MAX_BYTES: u64 = 256 << 20;
 
+type Data = record::Data<Tree>;
 type Records = Vec<Spanned<Record<Spanned<Data>>>>;
 
 #[derive(Deserialize, Default)]
@@ -29,6 +30,7 @@ struct File {
     offsets: Vec<Spanned<Offset>>,
     /// The rest comes from `GET /records`, whose response is a seed with one topic.
     topic: Option<Spanned<String>>,
+    partitions: Option<i32>,
     records: Records,
     truncated: bool,
     #[serde(rename = "partition")]
@@ -46,7 +48,7 @@ struct Schema {
     subject: String,
     #[serde(rename = "type", alias = "schemaType")]
     kind: Option<String>,
-    schema: Option<JsonText>,
+    schema: Option<Tree>,
     file: Option<String>,
     references: Option<Value>,
     metadata: Option<Value>,
@@ -129,7 +131,13 @@ impl Reader<'_> {
                 let (line, records) = (line_of(&name), file.records);
                 topics.push((
                     line,
-                    Topic { name: name.value, partitions: None, replicas: None, configs: BTreeMap::new(), records },
+                    Topic {
+                        name: name.value,
+                        partitions: file.partitions,
+                        replicas: None,
+                        configs: BTreeMap::new(),
+                        records,
+                    },
                 ));
             }
             (None, Some(first)) => return Err((line_of(first), "records belong to a topic, below 'topics'".into())),
@@ -154,23 +162,35 @@ impl Reader<'_> {
     }
 
     fn parse(&self) -> Result<File, Malformed> {
-        // The file's size bounds these. The library's limits on aliases and on depth stay.
-        let budget = serde_saphyr::budget! { max_events: usize::MAX, max_nodes: usize::MAX, max_total_scalar_bytes: 2 * MAX_BYTES as usize };
-        let options = serde_saphyr::options! { budget: budget, strict_booleans: true, leading_zero_numbers_as_strings: true, with_snippet: false };
+        // The file's size bounds these. The library's limits on the expansion of aliases and on depth stay.
+        let budget = serde_saphyr::budget! {
+            max_events: usize::MAX,
+            max_nodes: usize::MAX,
+            max_aliases: usize::MAX,
+            max_total_scalar_bytes: 2 * MAX_BYTES as usize,
+            enforce_alias_anchor_ratio: false,
+        };
+        let options = serde_saphyr::options! {
+            budget: budget,
+            strict_booleans: true,
+            leading_zero_numbers_as_strings: true,
+            with_snippet: false,
+        };
         let file: Result<Option<File>, _> = serde_saphyr::from_str_with_options(self.text, options);
         file.map(Option::unwrap_or_default).map_err(|error| {
             let why = error.render_with_formatter(&serde_saphyr::UserMessageFormatter);
-            let why = why.rsplit_once(" at line ").map_or(&*why, |(why, _)| why).to_owned();
+            let why = why.rsplit_once(" at line ").map_or(&*why, |(why, _)| why);
+            // Most fields of this list are only for what `records` prints.
+            let why =
+                why.split_once(", expected one of `hex`").map_or(why.to_owned(), |(why, _)| format!("{why}: {FORMS}"));
             (error.location().map_or(1, |location| location.line() as usize), why)
         })
     }
 
     /// A number or a boolean stands for its text, so that `1.50` stays as it is.
     fn data(&self, data: Spanned<Data>) -> Data {
-        let span = data.defined.span();
-        let spelt = || self.text.get(span.byte_offset()? as usize..)?.get(..span.byte_len()? as usize);
         match data.value {
-            Data::Unquoted => spelt().map_or(Data::Unquoted, |text| Data::Text(text.into())),
+            Data::Unquoted => spelling(&data, self.text).map_or(Data::Unquoted, |text| Data::Text(text.into())),
             other => other,
         }
     }
@@ -187,7 +207,9 @@ impl Reader<'_> {
     fn register(&self, given: Schema, draft: &mut Draft) -> Result<(), String> {
         let text = match (given.schema, &given.file) {
             // A string is the schema's text, and anything else is the schema itself.
-            (Some(JsonText(json)), None) => serde_json::from_str(&json).unwrap_or(json),
+            (Some(tree), None) => {
+                json_text::print(&tree, self.text).map(|json| serde_json::from_str(&json).unwrap_or(json))?
+            }
             (None, Some(file)) => read_text(&self.folder.join(file)).map_err(|why| format!("{file}: {why}"))?,
             _ => return Err("a schema needs either 'schema' or 'file'".into()),
         };
@@ -207,7 +229,12 @@ impl Reader<'_> {
         let (mut records, mut lines) = (Vec::new(), Vec::new());
         for record in given.records.into_iter().filter(|record| record.value.is_delivered()) {
             let line = line_of(&record);
-            records.push(record.value.encode(&given.name, schemas, |data| self.data(data)).map_err(|why| (line, why))?);
+            records.push(
+                record
+                    .value
+                    .encode((&given.name, schemas), |data| self.data(data), |tree| json_text::print(&tree, self.text))
+                    .map_err(|why| (line, why))?,
+            );
             lines.push(line);
         }
         let highest = records.iter().filter_map(|record| record.partition).max().unwrap_or(0).max(0);
@@ -229,7 +256,7 @@ impl Reader<'_> {
     fn offset(&self, given: Spanned<Offset>, topics: &[SeededTopic]) -> Result<SeededOffset, Malformed> {
         let (line, Offset { group, topic, partition, offset }) = (line_of(&given), given.value);
         if topics.iter().all(|seeded| seeded.topic.name != topic) {
-            return Err((line, unknown("topic", &topic, topics.iter().map(|seeded| seeded.topic.name.as_str()))));
+            return Err((line, format!("the topic {} is not below 'topics'", quote(&topic))));
         }
         let position = Position::parse("offset", &self.word(offset)?).map_err(|error| (line, error.to_string()))?;
         Ok(SeededOffset { line, group, topic, partition, position })

@@ -12,10 +12,10 @@ use serde_json::Value;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 
-use super::json_text::JsonText;
+use super::json_text::visit_numbers;
 use crate::admin::NewRecord;
 
-const FORMS: &str = r#"a key or value is a string, {"hex": "00ff"}, {"json": …} or null"#;
+pub(super) const FORMS: &str = r#"a key or value is a string, {"hex": "00ff"}, {"json": …} or null"#;
 
 /// `D` is [`Data`], perhaps with its place in a file.
 #[derive(Deserialize)]
@@ -30,8 +30,16 @@ pub(crate) struct Record<D> {
     /// The next three come from `GET /records`.
     #[serde(rename = "offset")]
     pub _offset: Option<IgnoredAny>,
-    pub marker: Option<String>,
+    pub marker: Option<Marker>,
     pub aborted: Option<bool>,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum Marker {
+    Commit,
+    Abort,
+    Control,
 }
 
 /// A list of objects with `key` and `value`, or one object with a member for each header.
@@ -44,19 +52,19 @@ struct Header<D> {
     value: Option<D>,
 }
 
-/// A key, a value, or the value of a header.
-pub(crate) enum Data {
+/// A key, a value, or the value of a header. `J` holds JSON as its document has it.
+pub(crate) enum Data<J> {
     Text(String),
     /// A number or a boolean. Only its document knows how it was spelt.
     Unquoted,
-    Described(Box<Description>),
+    Described(Box<Description<J>>),
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct Description {
+pub(crate) struct Description<J> {
     hex: Option<String>,
-    json: Option<JsonText>,
+    json: Option<J>,
     subject: Option<String>,
     version: Option<i32>,
     message: Option<String>,
@@ -76,10 +84,16 @@ impl<D> Record<D> {
         self.marker.is_none() && self.aborted != Some(true)
     }
 
-    /// JSON is encoded with the subject `TOPIC-key` or `TOPIC-value`, if `schemas` has it.
-    pub(crate) fn encode(self, topic: &str, schemas: &Decoder, data: impl Fn(D) -> Data) -> Result<NewRecord, String> {
+    /// JSON is encoded with the subject `TOPIC-key` or `TOPIC-value`, if `schemas` has it. `data` and `json` supply what
+    /// only the record's document knows.
+    pub(crate) fn encode<J>(
+        self,
+        (topic, schemas): (&str, &Decoder),
+        data: impl Fn(D) -> Data<J>,
+        json: impl Fn(J) -> Result<String, String>,
+    ) -> Result<NewRecord, String> {
         let bytes = |given: Option<D>, subject: Option<&str>| {
-            given.map(|given| data(given).bytes(subject, schemas)).transpose()
+            given.map(|given| data(given).bytes(subject, schemas, &json)).transpose()
         };
         let part = |given, name| bytes(given, Some(&format!("{topic}-{name}"))).map_err(|why| format!("{name}: {why}"));
         let headers = self.headers.into_iter().flat_map(|Headers(headers)| headers);
@@ -105,8 +119,13 @@ fn milliseconds(timestamp: &Value) -> Result<i64, String> {
     timestamp.as_i64().or_else(of_text).filter(|ms| *ms >= -1).ok_or_else(why)
 }
 
-impl Data {
-    fn bytes(self, usual_subject: Option<&str>, schemas: &Decoder) -> Result<Bytes, String> {
+impl<J> Data<J> {
+    fn bytes(
+        self,
+        usual_subject: Option<&str>,
+        schemas: &Decoder,
+        print: impl Fn(J) -> Result<String, String>,
+    ) -> Result<Bytes, String> {
         let described = match self {
             Data::Text(text) => return Ok(text.into()),
             Data::Unquoted => return Err(FORMS.into()),
@@ -115,11 +134,11 @@ impl Data {
         let of_hex = |digits: String| hex::decode(digits).map(Bytes::from).map_err(|error| format!("{error}: {FORMS}"));
         let Description { hex, json, text, subject, version, message, binary, truncated, .. } = described;
         let chooses_schema = subject.is_some() || version.is_some() || message.is_some();
-        match (hex, json, text) {
+        match (hex, json.map(print).transpose()?, text) {
             _ if truncated == Some(true) => {
                 Err("it is truncated: read the records with 'all' to get them whole".into())
             }
-            (None, Some(JsonText(json)), None) => {
+            (None, Some(json), None) => {
                 match subject
                     .as_deref()
                     .or(usual_subject)
@@ -139,42 +158,32 @@ impl Data {
     }
 }
 
-impl<'de> Deserialize<'de> for Data {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Data, D::Error> {
-        deserializer.deserialize_any(DataVisitor)
+impl<'de, J: Deserialize<'de>> Deserialize<'de> for Data<J> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Data<J>, D::Error> {
+        deserializer.deserialize_any(DataVisitor(PhantomData))
     }
 }
 
-struct DataVisitor;
+struct DataVisitor<J>(PhantomData<J>);
 
-impl<'de> Visitor<'de> for DataVisitor {
-    type Value = Data;
+impl<'de, J: Deserialize<'de>> Visitor<'de> for DataVisitor<J> {
+    type Value = Data<J>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "something else: {FORMS}")
     }
 
-    fn visit_str<E>(self, text: &str) -> Result<Data, E> {
+    visit_numbers!(Data::Unquoted);
+
+    fn visit_bool<E>(self, _: bool) -> Result<Data<J>, E> {
+        Ok(Data::Unquoted)
+    }
+
+    fn visit_str<E>(self, text: &str) -> Result<Data<J>, E> {
         Ok(Data::Text(text.to_owned()))
     }
 
-    fn visit_bool<E>(self, _: bool) -> Result<Data, E> {
-        Ok(Data::Unquoted)
-    }
-
-    fn visit_i64<E>(self, _: i64) -> Result<Data, E> {
-        Ok(Data::Unquoted)
-    }
-
-    fn visit_u64<E>(self, _: u64) -> Result<Data, E> {
-        Ok(Data::Unquoted)
-    }
-
-    fn visit_f64<E>(self, _: f64) -> Result<Data, E> {
-        Ok(Data::Unquoted)
-    }
-
-    fn visit_map<A: MapAccess<'de>>(self, object: A) -> Result<Data, A::Error> {
+    fn visit_map<A: MapAccess<'de>>(self, object: A) -> Result<Data<J>, A::Error> {
         Deserialize::deserialize(MapAccessDeserializer::new(object)).map(Data::Described)
     }
 }

@@ -4,16 +4,19 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::Deserialize;
+use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
 use super::ControlService;
 use crate::admin::{NewRecord, Position, RecordView};
 use crate::error::Error;
 use crate::fields::{Values, parse_in_order};
-use crate::seed::record::{Data, Headers, Record};
+use crate::seed::record::{self, Headers, Record};
 
 const DEFAULT_RECORDS: usize = 20;
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+
+type Data = record::Data<Box<RawValue>>;
 
 /// Several records, or the fields of one.
 #[derive(Deserialize)]
@@ -40,7 +43,9 @@ impl ControlService {
         let given = records.unwrap_or_else(|| vec![only]).into_iter().filter(Record::is_delivered);
         let schemas = self.registry.decoder().await;
         let encode = |record: Record<Data>| {
-            let record = record.encode(&topic, &schemas, |data| data).map_err(Error::Invalid)?;
+            let record = record
+                .encode((&topic, &schemas), |data| data, |json| Ok(json.get().to_owned()))
+                .map_err(Error::Invalid)?;
             Ok(NewRecord { partition: record.partition.or(partition), ..record })
         };
         let records = given.map(encode).collect::<Result<Vec<_>, Error>>()?;
@@ -74,7 +79,8 @@ impl ControlService {
                 && part.is_none_or(|part| record.value.as_ref().is_some_and(|value| value.contains(part)))
         };
         let records = self.admin.committed_records(&topic, (count, &matches), limit, Some(&self.registry)).await;
-        Ok(json!({"records": records.map_err(|error| self.explained(error, values))?, "topic": topic}))
+        let (records, partitions) = records.map_err(|error| self.explained(error, values))?;
+        Ok(json!({"topic": topic, "partitions": partitions, "records": records}))
     }
 
     pub(crate) async fn reset_offsets(&self, values: &Values) -> Result<Value, Error> {

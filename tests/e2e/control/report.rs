@@ -2,11 +2,11 @@
 
 use std::time::{Duration, SystemTime};
 
-use bellwether_client::request::find_coordinator;
+use bellwether_client::request::{TopicPartition, find_coordinator, group_id};
 use bellwether_client::{
-    Acks, Consumer, LATEST, Member, MemberConfig, Protocol, TransactionProtocol, TransactionalProducer,
+    Acks, Consumer, LATEST, Member, MemberConfig, Position, Protocol, TransactionProtocol, TransactionalProducer,
 };
-use bellwether_wire::messages::InitProducerIdRequest;
+use bellwether_wire::messages::{InitProducerIdRequest, OffsetCommitRequest};
 use serde_json::{Value, json};
 
 use super::application::{Application, LONG, attempt, batch, cluster};
@@ -72,7 +72,7 @@ fn the_report_opens_with_a_misspelt_topic_and_then_shows_the_facts() {
          group 'billing' waits for 'orders'.",
         "Topics:",
         "  orders: 1 partition, empty",
-        "  order: 1 partition, 3 offsets, created automatically for the client 'app'",
+        "  order: 1 partition, 3 records written, created automatically for the client 'app'",
         "    order-0@1  key null  value cake",
         "    order-0@2  key null  value 0x1b5b324a706965",
     ];
@@ -125,6 +125,31 @@ fn a_consumer_that_starts_at_the_end_is_a_cause_until_it_gets_a_record() {
 }
 
 #[test]
+fn consumers_of_two_groups_with_one_client_id_are_not_taken_for_each_other() {
+    let kafka = cluster(1, LONG, "--topic t");
+    kafka.post("/records", json!({"topic": "t", "value": "a"}));
+    let [late, early] = [(); 2].map(|()| Application::new(&kafka, "rdkafka"));
+    late.runtime.block_on(late.client.committed("late", "t", 1)).unwrap();
+    consumer(&early, "early", "t", false);
+    let end = late.runtime.block_on(late.client.list_offset("t", 0, LATEST)).unwrap();
+    late.runtime.block_on(Consumer::new(&late.client, "t", 0, end, Duration::ZERO).poll()).unwrap();
+    assert_cause(&kafka, &["A consumer of the group 'early' or 'late' started at the end"]);
+}
+
+#[test]
+fn a_transaction_that_has_timed_out_is_not_called_open() {
+    let kafka = cluster(1, LONG, "--topic t");
+    let shop = Application::new(&kafka, "shop");
+    let mut producer = TransactionalProducer::new(&shop.client, "x", TransactionProtocol::Kip890, TIMEOUT);
+    shop.runtime.block_on(async {
+        producer.init().await.unwrap();
+        producer.write("t", 0, "a".into()).await.unwrap();
+    });
+    kafka.fault(json!({"kind": "jump", "ms": 2 * TIMEOUT.as_secs() * 1000}));
+    assert_cause(&kafka, &["'x' of the client 'shop' was never committed, and the broker has aborted it"]);
+}
+
+#[test]
 fn a_consumer_that_shares_the_only_partition_is_a_cause_once_it_has_records() {
     for protocol in [Protocol::Classic, Protocol::Consumer] {
         let kafka = cluster(1, LONG, "--topic t");
@@ -162,7 +187,7 @@ fn a_consumer_that_waits_for_a_member_that_does_not_poll_never_got_its_partition
     let _waiting = test.join("g", Protocol::Classic, None);
     assert_cause(&kafka, &["'test' in the group 'g' never got its partitions of 't'", "'idle', which does not poll"]);
     let of_this_test = causes(&kafka, since_ms).to_string();
-    assert!(of_this_test.contains("'idle' in the group 'g' was left behind by an earlier test"), "{of_this_test}");
+    assert!(of_this_test.contains("'idle' in the group 'g' is older than this test"), "{of_this_test}");
 }
 
 #[test]
@@ -176,14 +201,17 @@ fn a_consumer_from_before_the_reset_is_a_cause_only_beside_another() {
     assert_no_cause(&kafka);
     let test = Application::new(&kafka, "test");
     let _own = test.join("g", Protocol::Classic, None);
-    assert_cause(&kafka, &["The client 'old' in the group 'g' was left behind by an earlier test"]);
+    assert_cause(&kafka, &["The client 'old' in the group 'g' is older than this test"]);
 }
 
 #[test]
 fn records_and_offsets_of_an_earlier_test_are_causes_where_nothing_resets_the_broker() {
     let kafka = cluster(1, LONG, "--topic t");
     kafka.post("/records", json!({"topic": "t", "value": "old"}));
-    kafka.post("/offsets", json!({"group": "used", "topic": "t", "to": "latest"}));
+    let earlier = Application::new(&kafka, "earlier");
+    let (request, partition) =
+        (OffsetCommitRequest::default().with_group_id(group_id("used")), TopicPartition::new("t", 0));
+    earlier.runtime.block_on(earlier.client.commit_offsets(request, &[(&partition, Position::at(1))])).unwrap();
     let since_ms = next_millisecond();
     consumer(&Application::new(&kafka, "first"), "used", "t", false);
     assert!(causes(&kafka, since_ms).to_string().contains("'used' resumed at its committed offset t-0@1"));

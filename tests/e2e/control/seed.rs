@@ -28,7 +28,7 @@ topics:
   - name: misc
     records:
       - {value: {json: {first_name: Ann}, subject: events, message: Joined}}
-      - {value: {json: {z: 1, a: [no]}}}
+      - {value: {json: {z: 19.90, a: [no, null]}}}
       - {value: {hex: 00ff}, key: é}
 offsets:
   - {group: billing, topic: misc, offset: 1}
@@ -61,7 +61,7 @@ fn assert_has_the_seed(kafka: &Controlled) {
     let expected = json!([[1], ["1.50"], ["00000000010e00"], [1_577_836_800_000_i64], ["007"], [null]]);
     assert_eq!(json!(fields.map(|field| each(order, field))), expected);
     let values = each(&all(kafka, "misc")["records"], "/value/text");
-    assert_eq!(values, json!(["000000000202020a03416e6e", r#"{"z":1,"a":["no"]}"#, "00ff"]));
+    assert_eq!(values, json!(["000000000202020a03416e6e", r#"{"z":19.90,"a":["no",null]}"#, "00ff"]));
     assert_eq!(
         kafka.get("/state")["groups"][0]["offsets"],
         json!([{"topic": "misc", "partition": 0, "committed": 1, "lag": 2}])
@@ -80,7 +80,7 @@ fn a_seed_is_there_at_the_start_and_after_each_reset_with_the_same_ids() {
     assert_has_the_seed(&kafka);
     kafka.post("/records", json!({"topic": "orders", "key": "k", "value": {"json": {"id": 8, "note": "new"}}}));
     let own_id = registry(&kafka, "POST /subjects/own/versions", r#"{"schema": "\"int\""}"#)["id"].as_u64().unwrap();
-    kafka.post("/reset", json!({}));
+    kafka.post("/reset", json!({"topics": ["orders"]}));
     assert_has_the_seed(&kafka);
     assert!(
         registry(&kafka, "POST /subjects/own/versions", r#"{"schema": "\"long\""}"#)["id"].as_u64().unwrap() > own_id
@@ -115,6 +115,21 @@ fn a_data_directory_is_seeded_once_and_not_at_all_by_a_seed_that_fails() {
 }
 
 #[test]
+fn a_data_directory_with_an_unfinished_seed_is_refused() {
+    let folder = tempfile::tempdir().unwrap();
+    let (data, file) = (folder.path().join("data"), save(folder.path(), SEED));
+    let flags = ["--data-dir", data.to_str().unwrap()];
+    Controlled::broker(&[&flags[..], &["--topic", "__bellwether_unfinished_seed"]].concat()).finish();
+    let output = bellwether(
+        [&["broker", "--listen", "127.0.0.1:0", "--seed-file", file.to_str().unwrap()], &flags[..]].concat(),
+    );
+    assert!(
+        String::from_utf8_lossy(&output.stderr).contains("interrupted while it applied the seed file"),
+        "{output:?}"
+    );
+}
+
+#[test]
 fn a_mistake_is_refused_with_its_line() {
     let folder = tempfile::tempdir().unwrap();
     for (right, wrong, error) in [
@@ -143,7 +158,10 @@ fn a_mistake_is_refused_with_its_line() {
         ),
         ("{cleanup.policy: compact}", "{max.message.bytes: 90}", "10: a record is too large: 96 bytes"),
         ("hex: 00ff", "hex: 0g", "19: value: Invalid character"),
-        ("topic: misc", "topic: mics", "21: unknown topic 'mics'"),
+        ("topic: misc", "topic: mics", "21: the topic 'mics' is not below 'topics'"),
+        ("z: 19.90", "z: +4917", "18: value: +4917 is no number in JSON"),
+        ("{hex: 00ff}", "{id: 1}", "19: unknown field `id`: a key or value is"),
+        ("cleanup.policy: compact", "min.compaction.lag.ms: 100, max.compaction.lag.ms: 10", "6: creating topic"),
         ("  - name: misc", " - name: misc", "15: "),
     ] {
         let file = save(folder.path(), SEED.replace(right, wrong));
@@ -156,7 +174,7 @@ fn a_mistake_is_refused_with_its_line() {
 #[test]
 fn what_a_broker_prints_of_its_records_and_schemas_is_a_seed() {
     let folder = tempfile::tempdir().unwrap();
-    let source = Controlled::broker(&["--topic", "t:3", "--schema-registry", "0"]);
+    let source = Controlled::broker(&["--topic", "t:4", "--schema-registry", "0"]);
     registry(&source, "POST /subjects/t-value/versions", r#"{"schema": "\"string\""}"#);
     let headers = json!([{"key": "h", "value": {"hex": "ff"}}, {"key": "h", "value": null}]);
     let records =
@@ -175,6 +193,10 @@ fn produce_takes_more_records_than_fit_a_batch_and_writes_none_if_one_is_too_lar
     let record = |size| json!({"value": "x".repeat(size)});
     // The batch of this record has exactly the largest size.
     let mut records = [vec![record(1000); 3000], vec![record(199_928)]].concat();
+    let exact = r#"{"topic": "u", "value": {"json": [12345678901234567890123,1.50]}}"#;
+    kafka.post("/topics", json!({"name": "u"}));
+    exchange(&kafka.control, &request("POST /records", &[], exact));
+    assert_eq!(all(&kafka, "u")["records"][0]["value"]["text"], "[12345678901234567890123,1.50]");
     let offsets = each(&kafka.post("/records", json!({"topic": "t", "records": records}))["records"], "/offset");
     assert_eq!(offsets, json!(Vec::from_iter(0..3001)));
     records.push(record(199_929));

@@ -145,7 +145,7 @@ impl Run {
             let is_expected = expected.contains(topic);
             let limit = if is_expected { RECOVERS } else { READ_WITHIN };
             let records = match service.admin.committed_records(topic, (0, &|_| true), limit, None).await {
-                Ok(records) => records,
+                Ok((records, _)) => records,
                 Err(Error::NotFound(_)) => Vec::new(),
                 Err(error) if is_expected => return Err(error),
                 Err(_) => continue,

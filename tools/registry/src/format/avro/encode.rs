@@ -194,6 +194,7 @@ mod tests {
     fn a_value_that_would_change_is_refused() {
         let record = r#"{"type":"record","name":"R","fields":[{"name":"a","type":["null","int"]}]}"#;
         for (schema, value, error) in [
+            (logical("fixed", "decimal").as_str(), "12345", "12345 is no value of the type decimal"),
             (record, "{}", "the field 'a' is missing"),
             (record, r#"{"a":1,"b":1}"#, "R has no field 'b'"),
             (record, r#"{"a":2147483648}"#, "a: 2147483648 is no value of the type int"),

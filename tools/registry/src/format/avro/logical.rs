@@ -14,7 +14,7 @@ const SECONDS_PER_DAY: i64 = 86_400;
 /// `digits` is the number of digits in a fraction of a second.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Logical {
-    Decimal { scale: usize },
+    Decimal { precision: usize, scale: usize },
     Uuid,
     Duration,
     Date,
@@ -31,7 +31,7 @@ impl Logical {
                 let fits = |&digits: &i64| digits > 0 && digits as f64 <= bits * std::f64::consts::LOG10_2;
                 let precision = json.get("precision")?.as_i64().filter(fits)?;
                 let scale = json.get("scale").map_or(Some(0), Json::as_i64).filter(|&scale| scale <= precision)?;
-                Logical::Decimal { scale: scale.try_into().ok()? }
+                Logical::Decimal { precision: precision.try_into().ok()?, scale: scale.try_into().ok()? }
             }
             ("uuid", Kind::Fixed(16)) => Logical::Uuid,
             ("duration", Kind::Fixed(12)) => Logical::Duration,
@@ -61,7 +61,7 @@ impl Logical {
 
     pub(super) fn show_bytes(self, bytes: &[u8]) -> Option<String> {
         match self {
-            Logical::Decimal { scale } if scale.max(bytes.len()) <= MAX_DECIMAL => decimal(bytes, scale),
+            Logical::Decimal { scale, .. } if scale.max(bytes.len()) <= MAX_DECIMAL => decimal(bytes, scale),
             Logical::Uuid => {
                 let mut text = format!("{:032x}", u128::from_be_bytes(bytes.try_into().ok()?));
                 for position in [8, 13, 18, 23] {
@@ -111,12 +111,14 @@ impl Logical {
 
     /// Reads a decimal or a UUID. `size` is that of a fixed.
     pub(super) fn read_bytes(self, text: &str, size: Option<usize>) -> Option<Vec<u8>> {
-        let Logical::Decimal { scale } = self else {
+        let Logical::Decimal { precision, scale } = self else {
             return Some(u128::from_str_radix(&text.replace('-', ""), 16).ok()?.to_be_bytes().into());
         };
         let (whole, fraction) =
             text.split_once('.').map_or((text, ""), |(whole, rest)| (whole, rest.trim_end_matches('0')));
-        let fits = fraction.len() <= scale && scale <= MAX_DECIMAL && whole.len() <= 3 * MAX_DECIMAL;
+        let fits = fraction.len() <= scale
+            && scale <= MAX_DECIMAL
+            && whole.trim_start_matches(['-', '0']).len() + scale <= precision.min(3 * MAX_DECIMAL);
         let number: BigInt = fits.then(|| format!("{whole}{fraction:0<scale$}"))?.parse().ok()?;
         let (bytes, filler) = (number.to_signed_bytes_be(), if number.sign() == Sign::Minus { 0xff } else { 0 });
         let padding = size.filter(|size| *size <= MAX_DECIMAL).map_or(Some(0), |size| size.checked_sub(bytes.len()))?;
@@ -164,7 +166,7 @@ mod tests {
 
     #[test]
     fn a_decimal_has_a_digit_before_its_point_and_a_limited_size() {
-        let show = |bytes: &[u8], scale| Logical::Decimal { scale }.show_bytes(bytes);
+        let show = |bytes: &[u8], scale| Logical::Decimal { precision: MAX_DECIMAL, scale }.show_bytes(bytes);
         assert_eq!(show(&[0], 0).as_deref(), Some("0"));
         assert_eq!(show(&[0xff], 2).as_deref(), Some("-0.01"));
         assert_eq!(show(&[0x80, 0], 2).as_deref(), Some("-327.68"));

@@ -1,5 +1,7 @@
 import bellwether.Broker;
+import bellwether.ReportOnFailure;
 
+@ReportOnFailure
 abstract class WithKafka {
     static final Broker KAFKA = Broker.builder().topics("orders").start();
 
