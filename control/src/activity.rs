@@ -201,6 +201,7 @@ impl Activity {
         match summary.api {
             _ if !has_short_names(summary) => return None,
             ApiKey::Produce => return self.produced(summary, now_ms()),
+            ApiKey::Fetch => self.end_fetch(summary, now_ms()),
             ApiKey::EndTxn | ApiKey::InitProducerId if summary.took_effect => self.end_transaction(summary, now_ms()),
             _ => {}
         }

@@ -116,7 +116,9 @@ impl Activity {
             if row.topic.is_empty() {
                 continue;
             }
-            let Some(origin) = self.partition(&row.topic, row.partition).fetch(summary, offset, now) else { continue };
+            let has_markers = self.topics.get(&row.topic).is_some_and(|topic| topic.marker_ms > 0);
+            let partition = self.partition(&row.topic, row.partition);
+            let Some(origin) = partition.fetch(summary, (offset, has_markers), now) else { continue };
             self.entries += 1;
             starts += &format!(" {}-{}@{offset}", row.topic, row.partition);
             if matches!(origin, Origin::End { .. }) && offset > 0 {
@@ -126,13 +128,17 @@ impl Activity {
         (!starts.is_empty()).then(|| format!("begins to read{starts}"))
     }
 
-    pub(super) fn delivered(&mut self, summary: &RequestSummary, now: u64) {
+    /// A reader has waited until now, also if it gave up before the response.
+    pub(super) fn end_fetch(&mut self, summary: &RequestSummary, now: u64) {
         // An incremental fetch lists only the partitions that have changed, but it reads all of its session.
         for name in &summary.topics {
             let partitions = self.topics.get_mut(name).into_iter().flat_map(|topic| topic.partitions.values_mut());
             let readers = partitions.flat_map(|partition| &mut partition.readers);
             readers.filter(|reader| reader.connection == summary.connection_state).for_each(|own| own.last_ms = now);
         }
+    }
+
+    pub(super) fn delivered(&mut self, summary: &RequestSummary, now: u64) {
         for row in summary.fetched().filter(|row| row.reported_error == Some(0)) {
             let mut readers = self.partition(&row.topic, row.partition).readers.iter_mut();
             if let (Some(reader), Some((_, end))) =
@@ -146,7 +152,7 @@ impl Activity {
 
 impl Partition {
     /// Notes a fetch from this offset. Returns the offset's origin if a new reader starts with it.
-    fn fetch(&mut self, summary: &RequestSummary, offset: i64, now: u64) -> Option<Origin> {
+    fn fetch(&mut self, summary: &RequestSummary, (offset, has_markers): (i64, bool), now: u64) -> Option<Origin> {
         let Partition { readers, offsets_told: OffsetsTold { committed, ends }, .. } = self;
         let (client, connection) = (&summary.client, &summary.connection_state);
         let fits = |(to, _, told): &(String, _, i64)| to == client && [-1, offset].contains(told);
@@ -156,7 +162,8 @@ impl Partition {
         if let Some(reader) =
             known.or_else(|| readers.iter().rposition(is_reconnected)).and_then(|at| readers.get_mut(at))
         {
-            if offset < reader.position {
+            // KafkaJS fetches a transaction's marker again, if it was the last that it got.
+            if offset.saturating_add(has_markers.into()) < reader.position {
                 let times = reader.went_back.filter(|(to, ..)| *to == offset).map_or(0, |(_, times, _)| times);
                 reader.went_back = Some((offset, times.saturating_add(1), now));
             }
