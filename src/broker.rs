@@ -26,7 +26,8 @@ const STOP_WITHIN: Duration = Duration::from_millis(1800);
 ///
 /// Data is kept in memory unless --data-dir is set. Prints one line to stdout when all brokers are ready:
 /// `ready bootstrap=h:p,h:p ms=N`, followed by `control=h:p` with --control and `schema-registry=URL` with
-/// --schema-registry. With several listeners, `listener=NAME:PROTOCOL:h:p,h:p` follows for each. Logs go to stderr (set the level with RUST_LOG).
+/// --schema-registry. With several listeners, `listener=NAME:PROTOCOL:h:p,h:p` follows for each.
+/// Logs go to stderr (set the level with RUST_LOG).
 #[derive(clap::Args)]
 #[command(
     after_help = "Example: bellwether broker --nodes 3 --listen 127.0.0.1:0 --test-timeouts --trace run.ndjson -c min.insync.replicas=2"

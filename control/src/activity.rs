@@ -30,7 +30,7 @@ const MAX_WAITS: usize = 20;
 pub(crate) struct Activity {
     /// Whether the cluster has been reset, so that a client may be older than this record.
     follows_reset: bool,
-    /// When the record was last full and started again, or 0.
+    /// When the record was last full and started again, or left out a request with overlong names. Otherwise 0.
     pub overflowed_ms: u64,
     entries: usize,
     /// By client id.
@@ -78,6 +78,8 @@ pub(crate) struct Topic {
     /// The latest aborted transaction that wrote to it.
     pub aborted: Option<Aborted>,
     pub partitions: BTreeMap<i32, Partition>,
+    /// By a connection's port and the time at which it was opened, when its last fetch of the topic ended.
+    fetches_ended: BTreeMap<(u16, u64), u64>,
 }
 
 #[derive(Clone)]
@@ -143,6 +145,7 @@ impl Activity {
             *self = Activity { overflowed_ms: now, refusals: self.refusals.clone(), ..Activity::default() };
         }
         if !has_short_names(summary) {
+            self.overflowed_ms = now;
             return None;
         }
         let client = entry(&mut self.clients, summary.client.clone(), &mut self.entries);

@@ -76,16 +76,21 @@ pub(crate) fn catalogue() -> Value {
 pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Error> {
     let mut object = object(body)?;
     object.retain(|_, value| !value.is_null());
-    T::deserialize(Value::Object(object)).map_err(|error| {
-        Error::Invalid(format!("the body is wrong: {}", error.to_string().chars().take(300).collect::<String>()))
-    })
+    T::deserialize(Value::Object(object)).map_err(wrong_body)
 }
 
 /// Like [`parse`], for a body that may be large, and whose objects must keep the order of their members.
 pub(crate) fn parse_in_order<T: DeserializeOwned>(body: &[u8]) -> Result<T, Error> {
-    let text = bellwether_java::text::decode_whole(body);
-    // What is not a JSON object gets the same message as for any other call.
-    text.and_then(|text| serde_json::from_str(&text).ok()).map_or_else(|| parse(body), Ok)
+    let text =
+        bellwether_java::text::decode_whole(body).ok_or_else(|| Error::Invalid("the body is not UTF-8".into()))?;
+    if !text.trim_ascii_start().starts_with('{') {
+        return Err(Error::Invalid("the body must be a JSON object".into()));
+    }
+    serde_json::from_str(&text).map_err(wrong_body)
+}
+
+fn wrong_body(error: serde_json::Error) -> Error {
+    Error::Invalid(format!("the body is wrong: {:.300}", error.to_string()))
 }
 
 /// Checks a body against the row of `table` that its field `tag` names.

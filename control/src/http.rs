@@ -220,7 +220,12 @@ async fn state(State(service): Shared) -> Json {
 }
 
 async fn records(State(service): Shared, uri: Uri) -> JsonResult {
-    service.records(&RECORDS.check_query(uri.query().unwrap_or_default())?).await.map(Json)
+    let query = uri.query().unwrap_or_default();
+    // An empty parameter counts as absent, so every record would match.
+    if query.split('&').any(|pair| pair == "key=") {
+        return Err(Error::Invalid("'key' cannot be empty".into()));
+    }
+    service.records(&RECORDS.check_query(query)?).await.map(Json)
 }
 
 async fn produce(State(service): Shared, body: Bytes) -> JsonResult {

@@ -14,7 +14,7 @@ mod transactions;
 
 use serde::Serialize;
 
-use crate::spelling::printable;
+use crate::spelling::{counted, printable};
 pub(crate) use evidence::Evidence;
 pub(crate) use refusals::of_coordinator;
 
@@ -128,14 +128,6 @@ fn client(id: &str) -> String {
 fn capital(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
-}
-
-/// As in "1 record" and "2 records".
-fn counted(count: impl TryInto<u64>, noun: &str) -> String {
-    match count.try_into().unwrap_or(0) {
-        1 => format!("1 {noun}"),
-        count => format!("{count} {noun}s"),
-    }
 }
 
 fn seconds(ms: u64) -> String {

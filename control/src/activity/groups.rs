@@ -42,7 +42,7 @@ pub(crate) struct Member {
     pub assigned_ms: u64,
     /// When it last committed offsets, or 0.
     pub committed_ms: u64,
-    /// Whether it has left, or has been told that it is not a member.
+    /// Whether it has left, has been told that it is not a member, or was refused when it last asked to join.
     pub is_out: bool,
     /// When it last left because it had not polled within max.poll.interval.ms, or 0.
     pub poll_timeout_ms: u64,
@@ -58,7 +58,8 @@ impl Group {
         let by_id = self.members.iter().rposition(|member| summary.members.contains(&member.id));
         let is_same = |member: &Member| {
             member.client == summary.client
-                && (member.connection == summary.connection_state || (member.joined_ms == 0 && member.is_out))
+                && (member.connection == summary.connection_state
+                    || (member.is_out && (member.joined_ms == 0 || member.assigned_ms == 0)))
         };
         let at = by_id.or_else(|| self.members.iter().rposition(is_same))?;
         self.members.get_mut(at)
@@ -153,6 +154,8 @@ impl Activity {
         member.id = response.text("member_id").filter(|id| !id.is_empty()).unwrap_or(&member.id).to_owned();
         let errors = summary.reported_errors.as_deref().unwrap_or_default();
         member.is_out |= errors.contains(&ResponseError::UnknownMemberId.code());
+        // After a refusal, as while the coordinator loads, a client may start over on another connection.
+        member.is_out |= summary.joins && errors.iter().any(|code| *code != ResponseError::MemberIdRequired.code());
         // The assignment can come before any response has named the topic's id.
         let only_topic = member.subscription.first().filter(|_| member.subscription.len() == 1).cloned();
         let topic_name = |id| topic_name(id).or(only_topic.clone());

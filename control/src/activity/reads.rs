@@ -9,7 +9,7 @@ use bellwether_client::LATEST;
 use bellwether_wire::Uuid;
 use bellwether_wire::tree::Struct;
 
-use super::{Activity, Partition};
+use super::{Activity, Partition, Topic, entry};
 use crate::summary::{ConnectionState, RequestSummary};
 
 /// The most readers of a partition, and the most offsets that wait for a reader. The oldest make room.
@@ -131,11 +131,24 @@ impl Activity {
     /// A reader has waited until now, also if it gave up before the response.
     pub(super) fn end_fetch(&mut self, summary: &RequestSummary, now: u64) {
         // An incremental fetch lists only the partitions that have changed, but it reads all of its session.
-        for name in &summary.topics {
-            let partitions = self.topics.get_mut(name).into_iter().flat_map(|topic| topic.partitions.values_mut());
-            let readers = partitions.flat_map(|partition| &mut partition.readers);
-            readers.filter(|reader| reader.connection == summary.connection_state).for_each(|own| own.last_ms = now);
+        let ConnectionState { port, opened_ms, .. } = summary.connection_state;
+        for topic in &summary.topics {
+            if let Some(topic) = self.topics.get_mut(topic) {
+                *entry(&mut topic.fetches_ended, (port, opened_ms), &mut self.entries) = now;
+            }
         }
+    }
+
+    /// A copy in which each reader knows when its connection's last fetch of the topic ended.
+    pub(crate) fn snapshot(&self) -> Activity {
+        let mut copy = self.clone();
+        for Topic { partitions, fetches_ended, .. } in copy.topics.values_mut() {
+            for reader in partitions.values_mut().flat_map(|partition| &mut partition.readers) {
+                let ended_ms = fetches_ended.get(&(reader.connection.port, reader.connection.opened_ms));
+                reader.last_ms = reader.last_ms.max(ended_ms.copied().unwrap_or(0));
+            }
+        }
+        copy
     }
 
     pub(super) fn delivered(&mut self, summary: &RequestSummary, now: u64) {

@@ -68,7 +68,7 @@ impl Evidence {
         since_ms: u64,
         is_one_process: bool,
     ) -> Evidence {
-        let (activity, now_ms) = (requests.with_activity(|activity| activity.clone()), now_ms());
+        let (activity, now_ms) = (requests.with_activity(|activity| activity.snapshot()), now_ms());
         let needed = requests.permissions.least(true).map(|(needed, _)| needed).unwrap_or_default();
         let mut evidence = Evidence {
             has_all_requests: is_one_process && activity.overflowed_ms <= since_ms,

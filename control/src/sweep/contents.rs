@@ -6,9 +6,9 @@ use std::str::FromStr;
 
 use serde_json::Value;
 
-use super::report::counted;
 use crate::admin::Data;
 use crate::error::Error;
+use crate::spelling::counted;
 use crate::spelling::quote;
 
 /// A key and a value as text, without the fields that the user ignores.

@@ -22,10 +22,10 @@ use super::cause::{Cause, FailureKind};
 use super::contents::{Committed, Content, counts};
 use super::history::{Attempt, Commit};
 use super::planner::Options;
-use super::report::counted;
 use super::run::Observed;
 use super::schedule::{Schedule, Step, stable_name};
 use crate::names::error_name;
+use crate::spelling::counted;
 
 /// Kafka Streams writes to topics with these endings as often as its caches are flushed.
 const INTERNAL: [&str; 2] = ["-changelog", "-repartition"];

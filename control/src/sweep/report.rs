@@ -12,6 +12,7 @@ use super::progress::Wait;
 use super::run::{Observed, Service};
 use super::schedule::{Schedule, Step};
 use crate::application::Finding;
+use crate::spelling::counted;
 use crate::spelling::quote;
 
 /// Lines that are shown of a test's output, and of a time line.
@@ -146,10 +147,6 @@ impl Tried {
     pub(super) fn new(schedule: Schedule, verdict: ScheduleResult, took: Duration) -> Tried {
         Tried { schedule, verdict, took }
     }
-}
-
-pub(super) fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 /// The last lines of untrusted text, indented, and without control characters that a terminal would interpret.

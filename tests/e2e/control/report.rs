@@ -6,7 +6,8 @@ use bellwether_client::request::{TopicPartition, find_coordinator, group_id};
 use bellwether_client::{
     Acks, Consumer, LATEST, Member, MemberConfig, Position, Protocol, TransactionProtocol, TransactionalProducer,
 };
-use bellwether_wire::messages::{InitProducerIdRequest, OffsetCommitRequest};
+use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
+use bellwether_wire::messages::{InitProducerIdRequest, JoinGroupRequest, OffsetCommitRequest};
 use serde_json::{Value, json};
 
 use super::application::{Application, LONG, attempt, batch, cluster};
@@ -188,6 +189,23 @@ fn a_consumer_that_waits_for_a_member_that_does_not_poll_never_got_its_partition
     assert_cause(&kafka, &["'test' in the group 'g' never got its partitions of 't'", "'idle', which does not poll"]);
     let of_this_test = causes(&kafka, since_ms).to_string();
     assert!(of_this_test.contains("'idle' in the group 'g' is older than this test"), "{of_this_test}");
+}
+
+#[test]
+fn a_consumer_whose_first_join_is_refused_is_the_same_on_its_next_connection() {
+    let kafka = cluster(1, LONG, "--topic t");
+    kafka.post("/records", json!({"topic": "t", "value": "a"}));
+    kafka.fault(json!({"kind": "error", "api": "JoinGroup", "error": "COORDINATOR_LOAD_IN_PROGRESS", "times": 1}));
+    let join = JoinGroupRequest::default().with_group_id(group_id("g")).with_protocol_type("consumer".into());
+    // Version 0 of a subscription to the topic "t".
+    let protocol = JoinGroupRequestProtocol::default().with_metadata(b"\0\0\0\0\0\x01\0\x01t"[..].into());
+    Client::connect(&kafka.bootstrap).call(5, join.with_protocols(vec![protocol]));
+    assert_cause(&kafka, &["never got its partitions of 't'"]);
+    let app = Application::new(&kafka, "app");
+    let _member = app.join("g", Protocol::Classic, None);
+    kafka.wait(json!({"until": "stable", "group": "g"}));
+    consumer(&app, "g", "t", false);
+    eventually(|| causes(&kafka, 0), |causes| *causes == json!([]));
 }
 
 #[test]

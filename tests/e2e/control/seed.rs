@@ -214,6 +214,7 @@ fn records_waits_for_those_that_match() {
         [offsets("key=%C3%A9"), offsets("contains=first_name"), offsets("contains=%22z%22")],
         [[2], [0], [1]].map(|it| json!(it))
     );
+    assert_fails(&kafka, "/records?topic=misc&all=true&key=", Value::Null, 400, "'key' cannot be empty");
     let unmet = "/records?topic=orders&all=true&count=1&key=1.5&timeout_ms=1";
     assert_fails(&kafka, unmet, Value::Null, 504, "0 of 1 records that match, and 1 that do not");
 }

@@ -6,11 +6,11 @@
 use std::collections::BTreeMap;
 
 use super::{Case, Diagnosis};
+use crate::spelling::counted;
 use crate::spelling::quote;
 use crate::sweep::cause::{self, FailureKind};
 use crate::sweep::fault::SweepFault;
 use crate::sweep::label::{Action, Statement};
-use crate::sweep::report::counted;
 use crate::sweep::schedule::Step;
 use crate::sweep::writes::Tally;
 
