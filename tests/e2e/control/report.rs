@@ -227,6 +227,8 @@ fn records_and_offsets_of_an_earlier_test_are_causes_where_nothing_resets_the_br
     let kafka = cluster(1, LONG, "--topic t");
     kafka.post("/records", json!({"topic": "t", "value": "old"}));
     let earlier = Application::new(&kafka, "earlier");
+    // A commit is sent only once, so the coordinator must have loaded. This call retries until it has.
+    earlier.runtime.block_on(earlier.client.committed("used", "t", 1)).unwrap();
     let (request, partition) =
         (OffsetCommitRequest::default().with_group_id(group_id("used")), TopicPartition::new("t", 0));
     earlier.runtime.block_on(earlier.client.commit_offsets(request, &[(&partition, Position::at(1))])).unwrap();
