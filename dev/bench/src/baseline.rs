@@ -90,6 +90,11 @@ impl Comparison<'_> {
             for protocol in [Protocol::Kip890, Protocol::Older] {
                 add(Group::Transactions, System::Memory, Some(Scenario::Transactions { partitions, protocol }), true);
             }
+            if self.only.contains(&Group::Single) && *nodes == 1 {
+                for scenario in Scenario::SINGLE {
+                    add(Group::Single, System::Control, Some(scenario), true);
+                }
+            }
             if self.only.contains(&Group::Offsets) {
                 for api in [Api::OffsetCommit, Api::OffsetFetch] {
                     add(Group::Offsets, System::Memory, Some(Scenario::Offsets(api)), true);

@@ -129,6 +129,24 @@ pub(crate) fn produce(cluster: &Cluster, acks: i16, size: usize, amount: Amount)
     })
 }
 
+/// Produces requests with one record of 100 bytes to one partition. It writes `at_once` of them to the socket, and then
+/// waits for all their responses.
+pub(crate) fn single_records(cluster: &Cluster, at_once: usize, time: Duration) -> anyhow::Result<Outcome> {
+    const SIZE: usize = 100;
+    on_leaders(cluster, |address, partitions| {
+        let requests = frames::produce(partitions.get(..1).context("no partition")?, -1, SIZE, 1)?.repeat(at_once);
+        let mut connection = Connection::open(address)?;
+        let (began, mut records) = (Instant::now(), 0);
+        while began.elapsed() < time {
+            connection.send(&requests)?;
+            (0..at_once).try_for_each(|_| frames::check_produced(connection.receive()?))?;
+            records += at_once as u64;
+        }
+        let seconds = began.elapsed().as_secs_f64();
+        Ok(Outcome { records, bytes: records * SIZE as u64, seconds, ..Outcome::default() })
+    })
+}
+
 /// Reads the existing records again and again, with all partitions of a leader in each fetch.
 pub(crate) fn consume(cluster: &Cluster, size: usize, time: Duration) -> anyhow::Result<Outcome> {
     on_leaders(cluster, |address, partitions| {

@@ -19,7 +19,7 @@ pub(crate) fn prepare(places: &Places, plan: &Plan) -> anyhow::Result<()> {
     if plan.has(System::Kafka) {
         kafka::get(places)?;
     }
-    for (folder, is_needed) in [(KFAKE, plan.has(System::Kfake)), ("whole_test", plan.has_whole_test())] {
+    for (folder, is_needed) in [(KFAKE, plan.has(System::Kfake)), ("whole_test", plan.has_whole_tests())] {
         if is_needed {
             kafka::run(
                 Command::new("go").args(["build", "-o"]).arg(&places.target).current_dir(places.sources.join(folder)),

@@ -56,7 +56,7 @@ struct Args {
     /// Measure only clusters of this many nodes.
     #[arg(long, value_delimiter = ',', value_name = "N", default_values_t = [1, 3])]
     nodes: Vec<usize>,
-    /// Leave systems out: memory, control, verify, recent, files, kafka, mock, kfake.
+    /// Leave systems out: memory, control, verify, recent, files, embedded, kafka, mock, kfake.
     #[arg(long, value_delimiter = ',', value_name = "SYSTEM")]
     without: Vec<String>,
     /// How often to measure each figure. [default: 3 with --quick, else 5; with --baseline 5 and 10, each of four runs]
@@ -67,10 +67,12 @@ struct Args {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["without", "out"])]
     baseline: Option<PathBuf>,
     /// Also rewrite the summary in this page, with its chart in the folder `images` and every measured value in the
-    /// folder `data`. Transactions, share groups and TLS are stored apart from the rest, and can be measured alone.
+    /// folder `data`. Transactions, shares, clients, single and TLS are stored apart from the rest, and can be measured
+    /// alone.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Use TLS between all clients and brokers. Leaves out control, verify, mock, kfake and the whole test.
+    /// Use TLS between all clients and brokers. Leaves out control, verify, mock, kfake, the whole tests and single
+    /// records.
     #[arg(long, conflicts_with_all = ["baseline"])]
     tls: bool,
     /// Measure nothing: only rewrite the summary and the chart of --out from its data file.
@@ -121,7 +123,7 @@ fn places(args: &Args) -> anyhow::Result<Places> {
 /// Compares our binary with an old one. True if nothing is slower.
 fn compare(args: &Args, old: &Path) -> anyhow::Result<bool> {
     ensure!(!args.only.contains(&Group::Shares), "--baseline does not compare share groups");
-    ensure!(!args.only.contains(&Group::Test), "--baseline does not compare the whole test");
+    ensure!(!args.only.iter().any(|group| group.is_whole_test()), "--baseline does not compare whole tests");
     let new = places(args)?;
     let old = old.canonicalize().with_context(|| old.display().to_string())?;
     ensure!(
@@ -140,16 +142,16 @@ fn measure(args: &Args) -> anyhow::Result<()> {
     let places = places(args)?;
     let mut without = args.without.clone();
     if args.tls {
-        ensure!(!args.only.contains(&Group::Test), "the whole test is not measured over TLS");
+        ensure!(!args.only.iter().any(|group| group.is_whole_test()), "whole tests are not measured over TLS");
+        ensure!(!args.only.contains(&Group::Single), "single records are not measured over TLS");
         tls::enable(&places.target.join("certificates"))?;
         without.extend(["control", "verify", "mock", "kfake"].map(String::from));
     }
     let plan = Plan::new(args.quick, args.repetitions, &args.only, &args.nodes, &without)?;
     machine::prepare(&places, &plan)?;
-    let root = places.sources.ancestors().nth(2).context("no workspace")?;
     // Read the revision before writing any file, which would count as an uncommitted change.
-    let revision = machine::revision(root);
-    for part in [Part::General, Part::Transactions, Part::Shares] {
+    let revision = machine::revision(places.root()?);
+    for part in [Part::General, Part::Transactions, Part::Shares, Part::Clients, Part::Single] {
         let began = std::time::Instant::now();
         let report = plan.run(part, &places)?;
         let tables = report.markdown();

@@ -21,10 +21,15 @@ const SPREADS: [usize; 2] = [1, topic::PARTITIONS as usize];
 pub(crate) enum Group {
     /// Start-up and idle memory.
     Start,
-    /// A whole test with a real client, on one node.
+    /// A whole test with a tuned franz-go, on one node.
     Test,
+    /// A whole test with each of five clients and its default settings, on one node.
+    Clients,
     /// Produce rates, latency under that load, CPU.
     Produce,
+    /// CPU for a produce request with a single record, with and without --control, on one node. With --baseline, only
+    /// if named.
+    Single,
     /// Consume rates, CPU.
     Consume,
     /// End-to-end latency at a fixed rate.
@@ -35,6 +40,24 @@ pub(crate) enum Group {
     Shares,
     /// The latency of OffsetCommit and OffsetFetch. Only with --baseline, and only if named.
     Offsets,
+}
+
+impl Group {
+    pub(crate) fn is_whole_test(self) -> bool {
+        matches!(self, Group::Test | Group::Clients)
+    }
+
+    /// Whether any of its figures is measured on this system.
+    fn needs(self, system: System) -> bool {
+        match self {
+            Group::Clients => whole_test::SYSTEMS.contains(&system),
+            Group::Single => Scenario::Single { at_once: 1 }.fits(system),
+            Group::Transactions | Group::Shares => {
+                Scenario::Transactions { partitions: 1, protocol: Protocol::Kip890 }.fits(system)
+            }
+            _ => system != System::Embedded,
+        }
+    }
 }
 
 /// One run.
@@ -61,8 +84,11 @@ impl Plan {
         if only.contains(&Group::Shares) && !nodes.contains(&1) {
             bail!("share groups are measured only on one node");
         }
-        if only.contains(&Group::Test) && !nodes.contains(&1) {
-            bail!("the whole test is measured only on one node");
+        if only.iter().any(|group| group.is_whole_test()) && !nodes.contains(&1) {
+            bail!("whole tests are measured only on one node");
+        }
+        if only.contains(&Group::Single) && !nodes.contains(&1) {
+            bail!("single records are measured only on one node");
         }
         if only.contains(&Group::Offsets) {
             bail!("offsets are measured only with --baseline");
@@ -72,9 +98,7 @@ impl Plan {
             only => only.to_vec(),
         };
         let mut systems: Vec<_> = all.into_iter().filter(|s| !without.iter().any(|w| w == s.name())).collect();
-        if groups.iter().all(|group| matches!(group, Group::Transactions | Group::Shares)) {
-            systems.retain(|system| Scenario::Transactions { partitions: 1, protocol: Protocol::Kip890 }.fits(*system));
-        }
+        systems.retain(|system| groups.iter().any(|group| group.needs(*system)));
         let repetitions = repetitions.unwrap_or(if quick { 3 } else { 5 }).max(1);
         Ok(Plan { quick, repetitions, groups, nodes: nodes.to_vec(), systems })
     }
@@ -83,8 +107,13 @@ impl Plan {
         self.systems.contains(&system)
     }
 
-    pub(crate) fn has_whole_test(&self) -> bool {
-        self.groups.contains(&Group::Test) && self.nodes.contains(&1) && tls::settings().is_empty()
+    pub(crate) fn has_whole_tests(&self) -> bool {
+        self.measures_plain(Group::Test) || self.measures_plain(Group::Clients)
+    }
+
+    /// Whether the run includes a group that is measured only on one node, and without TLS.
+    fn measures_plain(&self, group: Group) -> bool {
+        self.groups.contains(&group) && self.nodes.contains(&1) && tls::settings().is_empty()
     }
 
     /// Measures the figures of one part that were asked for.
@@ -97,14 +126,20 @@ impl Plan {
                 Part::Shares if nodes == 1 && self.groups.contains(&Group::Shares) => {
                     self.shares(places, &mut report)?
                 }
-                Part::Shares => {}
+                Part::Clients if nodes == 1 && self.measures_plain(Group::Clients) => {
+                    self.clients(places, &mut report)?
+                }
+                Part::Single if nodes == 1 && self.measures_plain(Group::Single) => {
+                    self.loads(places, 1, &Scenario::SINGLE, None, &mut report)?
+                }
+                Part::Shares | Part::Clients | Part::Single => {}
             }
         }
         Ok(report)
     }
 
     fn general(&self, places: &Places, nodes: usize, report: &mut Report) -> anyhow::Result<()> {
-        if nodes == 1 && self.has_whole_test() {
+        if nodes == 1 && self.measures_plain(Group::Test) {
             self.whole_tests(places, report)?;
         }
         if self.groups.contains(&Group::Start) {
@@ -147,6 +182,7 @@ impl Plan {
     fn systems(&self, nodes: usize) -> Vec<System> {
         let fits = |system: &System| match system {
             System::Recent => nodes == 1,
+            System::Embedded => false,
             System::Mock | System::Kfake => nodes == 1 || !self.quick,
             _ => true,
         };
@@ -155,11 +191,29 @@ impl Plan {
 
     fn whole_tests(&self, places: &Places, report: &mut Report) -> anyhow::Result<()> {
         for repetition in 0..self.repetitions {
-            for system in self.systems.iter().filter(|s| **s != System::Recent) {
+            for system in self.systems(1).iter().filter(|s| **s != System::Recent) {
                 let what = format!("repetition {}: a whole test on {}", repetition + 1, system.name());
                 eprintln!("{what}");
                 for (row, ms) in whole_test::measure(*system, places).context(what)? {
                     report.add(whole_test::TITLE, row, *system, repetition, ms);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// A repetition is one test. Those of a client on a system share one process and one node.
+    fn clients(&self, places: &Places, report: &mut Report) -> anyhow::Result<()> {
+        // Install all first, so that a missing tool ends the run at once.
+        let installed = whole_test::CLIENTS.iter().map(|client| client.install(places));
+        let installed = installed.collect::<anyhow::Result<Vec<_>>>()?;
+        for (client, installed) in whole_test::CLIENTS.iter().zip(installed) {
+            for system in whole_test::SYSTEMS.into_iter().filter(|s| self.has(*s) && client.works_on(*s)) {
+                let what = format!("whole tests with {} on {}", client.label, system.name());
+                let times = installed.measure(system, places, self.repetitions).context(what.clone())?;
+                eprintln!("{what}: {times:.0?} ms");
+                for (repetition, ms) in times.into_iter().enumerate() {
+                    report.add(whole_test::WITH_DEFAULTS, client.label, system, repetition, ms);
                 }
             }
         }

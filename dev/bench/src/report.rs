@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use crate::system::System;
 
 /// The columns of ratios: ours, and what it is divided by.
-const RATIOS: [(System, System); 7] = [
+const RATIOS: [(System, System); 10] = [
     (System::Control, System::Memory),
     (System::Verify, System::Memory),
     (System::Memory, System::Kafka),
@@ -13,6 +13,9 @@ const RATIOS: [(System, System); 7] = [
     (System::Memory, System::Mock),
     (System::Recent, System::Mock),
     (System::Memory, System::Kfake),
+    (System::Embedded, System::Kafka),
+    (System::Embedded, System::Mock),
+    (System::Embedded, System::Kfake),
 ];
 
 /// A set of figures that is measured and stored together. Measuring one leaves the others as they are.
@@ -21,15 +24,19 @@ pub(crate) enum Part {
     General,
     Transactions,
     Shares,
+    Clients,
+    Single,
 }
 
 impl Part {
     /// Its name in the data file.
-    pub(crate) fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Part::General => "general",
             Part::Transactions => "transactions",
             Part::Shares => "shares",
+            Part::Clients => "clients",
+            Part::Single => "single",
         }
     }
 }

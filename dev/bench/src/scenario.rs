@@ -7,9 +7,13 @@ use crate::system::{Cluster, System};
 use crate::transactions::Protocol;
 use crate::{offsets, shares, transactions};
 
+/// The title of the figure of [`Scenario::Single`].
+pub(crate) const SINGLE_CPU: &str = "Single records: broker CPU µs per request";
+
 /// A load.
 pub(crate) enum Scenario {
     Produce { acks: i16, size: usize },
+    Single { at_once: usize },
     Consume { size: usize },
     Latency { rate: u32 },
     Transactions { partitions: usize, protocol: Protocol },
@@ -45,6 +49,9 @@ pub(crate) fn nodes_are(nodes: usize) -> String {
 }
 
 impl Scenario {
+    /// A test waits for each response. Many requests at once show the broker's own work, without most system calls.
+    pub(crate) const SINGLE: [Scenario; 2] = [Scenario::Single { at_once: 1 }, Scenario::Single { at_once: 100 }];
+
     pub(crate) fn name(&self, nodes: usize) -> String {
         let size = |size: &usize| if *size < 1024 { format!("{size} B") } else { format!("{} KiB", size / 1024) };
         let nodes_are = nodes_are(nodes);
@@ -52,6 +59,7 @@ impl Scenario {
             Scenario::Produce { acks: -1, size: of } => format!("{nodes_are}, acks=all, {}", size(of)),
             Scenario::Produce { acks, size: of } => format!("{nodes_are}, acks={acks}, {}", size(of)),
             Scenario::Consume { size: of } | Scenario::Shares { size: of } => format!("{nodes_are}, {}", size(of)),
+            Scenario::Single { at_once } => format!("{nodes_are}, {at_once} at a time"),
             Scenario::Latency { rate } => {
                 format!("{nodes_are}, acks={}, {rate} a second", if nodes == 1 { "1" } else { "all" })
             }
@@ -68,6 +76,8 @@ impl Scenario {
     /// Transactions and share groups are compared with Kafka alone.
     pub(crate) fn fits(&self, system: System) -> bool {
         match system {
+            _ if matches!(self, Scenario::Single { .. }) => matches!(system, System::Memory | System::Control),
+            System::Embedded => false,
             System::Mock => !matches!(
                 self,
                 Scenario::Produce { acks: 0, .. } | Scenario::Transactions { .. } | Scenario::Shares { .. }
@@ -99,6 +109,7 @@ impl Scenario {
                 let amount = Amount { time: time(800, 3000), bytes: 1 << 30 };
                 load::produce(cluster, *acks, *size, amount)
             }
+            Scenario::Single { at_once } => load::single_records(cluster, *at_once, time(1000, 3000)),
             Scenario::Consume { size } => {
                 // Write no more than the mock cluster retains.
                 load::fill(cluster, *size, 24 << 20)?;
@@ -123,7 +134,7 @@ impl Scenario {
     /// A line that shows the progress.
     pub(crate) fn line(&self, outcome: &Outcome) -> String {
         let rate = match self {
-            Scenario::Transactions { .. } | Scenario::Shares { .. } => {
+            Scenario::Single { .. } | Scenario::Transactions { .. } | Scenario::Shares { .. } => {
                 format!("{:.0} records/s", outcome.records as f64 / outcome.seconds)
             }
             _ => format!("{:.1} MB/s", outcome.bytes as f64 / 1e6 / outcome.seconds),
@@ -154,6 +165,7 @@ impl Scenario {
                 add("Produce: broker CPU seconds per GB", Better::Less, cpu);
                 add("Produce: the load generator's part of all CPU seconds, percent", Better::Neither, share);
             }
+            Scenario::Single { .. } => add(SINGLE_CPU, Better::Less, outcome.cpu * 1e6 / outcome.records as f64),
             Scenario::Consume { .. } => {
                 add("Consume: MB/s", Better::More, rate);
                 add("Consume: broker CPU seconds per GB", Better::Less, cpu);

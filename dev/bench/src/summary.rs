@@ -9,22 +9,27 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 
-use crate::report::{median, number};
+use crate::report::{Part, median, number};
 use crate::scenario::Better::{self, Less, More};
+use crate::scenario::SINGLE_CPU;
 use crate::system::System;
 use crate::{data, whole_test};
 
 /// Where the summary begins and ends in the page. Everything around it stays.
 const MARKS: [&str; 2] = ["<!-- summary: cargo xtask bench writes from here -->", "<!-- summary: to here -->"];
 
-/// The columns, with their names for people.
-const SYSTEMS: [(System, &str); 5] = [
-    (System::Memory, "Bellwether in memory"),
-    (System::Files, "Bellwether with files"),
-    (System::Kafka, "Apache Kafka"),
-    (System::Mock, "librdkafka's mock cluster"),
-    (System::Kfake, "kfake"),
-];
+/// A system, and its name for people.
+type Column = (System, &'static str);
+
+const KAFKA: Column = (System::Kafka, "Apache Kafka");
+const MOCK: Column = (System::Mock, "librdkafka's mock cluster");
+const KFAKE: Column = (System::Kfake, "kfake");
+
+/// The columns of the first table.
+const SYSTEMS: [Column; 5] =
+    [(System::Memory, "Bellwether in memory"), (System::Files, "Bellwether with files"), KAFKA, MOCK, KFAKE];
+/// The columns of the table of clients.
+const UNDER_CLIENTS: [Column; 4] = [(System::Embedded, "Bellwether"), KAFKA, MOCK, KFAKE];
 
 /// A row of the summary: its label, which way is better, and the part, title and scenario of its figure.
 type Source = (&'static str, Better, [&'static str; 3]);
@@ -55,36 +60,41 @@ const SOURCES: [Source; 14] = [
 ];
 
 /// The sentences below the table. Each gives the range of a ratio over all scenarios of a figure, in place of `{}`.
-const RATIOS: [(&str, &str, [System; 2]); 4] = [
+const RATIOS: [(&str, [&str; 2], [System; 2]); 5] = [
     (
         "In memory, Bellwether accepts records {} times as fast as Apache Kafka.",
-        PRODUCE,
+        [GENERAL, PRODUCE],
         [System::Memory, System::Kafka],
     ),
-    ("With files, it accepts them {} times as fast.", PRODUCE, [System::Files, System::Kafka]),
+    ("With files, it accepts them {} times as fast.", [GENERAL, PRODUCE], [System::Files, System::Kafka]),
     (
         "With `--control`, a write takes {} times the CPU time that it takes without.",
-        PRODUCE_CPU,
+        [GENERAL, PRODUCE_CPU],
         [System::Control, System::Memory],
     ),
-    ("With `--verify`, it takes {} times that CPU time.", PRODUCE_CPU, [System::Verify, System::Memory]),
+    ("With `--verify`, it takes {} times that CPU time.", [GENERAL, PRODUCE_CPU], [System::Verify, System::Memory]),
+    (
+        "A write of a single record takes {} times as much CPU time with `--control` as without.",
+        [Part::Single.name(), SINGLE_CPU],
+        [System::Control, System::Memory],
+    ),
 ];
 
 /// One figure of all systems.
 struct Line {
     label: &'static str,
     better: Better,
-    /// The medians, in the order of [`SYSTEMS`].
-    values: [Option<f64>; SYSTEMS.len()],
+    /// The median of each column.
+    values: Vec<Option<f64>>,
 }
 
 impl Line {
     /// None if the data lack the figure.
-    fn read(data: &str, (label, better, figure): Source) -> Option<Line> {
-        let values = SYSTEMS.map(|(system, _)| {
-            let mut values = data::values(data, figure, system);
+    fn read(data: &str, (label, better, figure): Source, columns: &[Column]) -> Option<Line> {
+        let values = Vec::from_iter(columns.iter().map(|(system, _)| {
+            let mut values = data::values(data, figure, *system);
             (!values.is_empty()).then(|| median(&mut values))
-        });
+        }));
         values.iter().any(Option::is_some).then_some(Line { label, better, values })
     }
 
@@ -95,25 +105,36 @@ impl Line {
             Some(figure) if value == best => format!("**{}**", number(figure)),
             Some(figure) => number(figure),
         };
-        format!("| {} | {} |\n", self.label, self.values.map(cell).join(" | "))
+        format!("| {} | {} |\n", self.label, Vec::from_iter(self.values.iter().copied().map(cell)).join(" | "))
     }
 }
 
 fn lines(data: &str) -> Vec<Line> {
-    SOURCES.into_iter().filter_map(|source| Line::read(data, source)).collect()
+    SOURCES.into_iter().filter_map(|source| Line::read(data, source, &SYSTEMS)).collect()
 }
 
-fn table(lines: &[Line]) -> String {
-    let head = SYSTEMS.map(|(_, name)| name).join(" | ");
+/// The whole test with each client. Empty if the data lack it.
+fn table_of_clients(data: &str) -> String {
+    let source = |label| (label, Less, [Part::Clients.name(), whole_test::WITH_DEFAULTS, label]);
+    let lines = whole_test::CLIENTS.iter().filter_map(|client| Line::read(data, source(client.label), &UNDER_CLIENTS));
+    let lines = Vec::from_iter(lines);
+    if lines.is_empty() {
+        return String::new();
+    }
+    format!("\nA whole test with each client's default settings, in ms:\n\n{}", table(&lines, &UNDER_CLIENTS))
+}
+
+fn table(lines: &[Line], columns: &[Column]) -> String {
+    let head = Vec::from_iter(columns.iter().map(|(_, name)| *name)).join(" | ");
     let rows: String = lines.iter().map(Line::markdown).collect();
-    format!("| | {head} |\n|---|{}\n{rows}", "--:|".repeat(SYSTEMS.len()))
+    format!("| | {head} |\n|---|{}\n{rows}", "--:|".repeat(columns.len()))
 }
 
 /// The smallest and the largest median ratio of two systems, among the scenarios of a figure. None if no scenario ran on
 /// both. Each ratio divides two values of the same repetition.
-fn range_of_ratios(data: &str, title: &str, systems: [System; 2]) -> Option<String> {
-    let medians = data::scenarios(data, GENERAL, title).into_iter().filter_map(|scenario| {
-        let [above, below] = systems.map(|system| data::values(data, [GENERAL, title, scenario], system));
+fn range_of_ratios(data: &str, [part, title]: [&str; 2], systems: [System; 2]) -> Option<String> {
+    let medians = data::scenarios(data, part, title).into_iter().filter_map(|scenario| {
+        let [above, below] = systems.map(|system| data::values(data, [part, title, scenario], system));
         let mut ratios: Vec<f64> = above.iter().zip(below).map(|(above, below)| above / below).collect();
         (!ratios.is_empty()).then(|| median(&mut ratios))
     });
@@ -125,11 +146,12 @@ fn range_of_ratios(data: &str, title: &str, systems: [System; 2]) -> Option<Stri
 /// summary's markers, they are added at its end.
 fn summarise(page: &str, data: &str, image: &str) -> (String, String) {
     let lines = lines(data);
-    let mut text = table(&lines) + "\n";
-    for (sentence, title, systems) in RATIOS {
-        text.extend(range_of_ratios(data, title, systems).map(|range| sentence.replace("{}", &range) + "\n"));
+    let mut text = table(&lines, &SYSTEMS) + "\n";
+    for (sentence, figure, systems) in RATIOS {
+        text.extend(range_of_ratios(data, figure, systems).map(|range| sentence.replace("{}", &range) + "\n"));
     }
-    text += &format!("\n![The first rows of the summary as bars]({image})\n\n");
+    text += &format!("\n![The first rows of the summary as bars]({image})\n");
+    text += &(table_of_clients(data) + "\n");
     text.extend(data::conditions(data, GENERAL).iter().map(|line| format!("- {line}\n")));
 
     let [begin, end] = MARKS;
@@ -195,6 +217,15 @@ mod tests {
     }
 
     #[test]
+    fn the_clients_have_a_table_of_their_own() {
+        let mut report = Report::default();
+        report.add(whole_test::WITH_DEFAULTS, "Java", System::Embedded, 0, 30.0);
+        report.add(whole_test::WITH_DEFAULTS, "Java", System::Kfake, 0, 20.0);
+        let (page, _) = summarise("", &data::replace("", Part::Clients.name(), "", &report), "a.svg");
+        assert!(page.contains("| Java | 30.0 | – | – | **20.0** |\n"), "{page}");
+    }
+
+    #[test]
     fn the_summary_and_the_chart_of_the_manual_agree_with_the_data() {
         let (page, data) = (read("docs/benchmarks.md"), read(DATA));
         assert_eq!(lines(&data).len(), SOURCES.len(), "{DATA} lacks a figure of the summary");
@@ -204,7 +235,7 @@ mod tests {
 
     #[test]
     fn the_readme_repeats_the_first_rows_of_the_summary() {
-        let rows = table(&lines(&read(DATA))[..3]);
+        let rows = table(&lines(&read(DATA))[..3], &SYSTEMS);
         assert!(read("README.md").contains(&rows), "README.md should have this table:\n{rows}");
     }
 }

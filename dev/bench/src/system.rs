@@ -18,7 +18,7 @@ use crate::{tls, topic};
 pub(crate) enum System {
     /// Our broker, all nodes in one process, topics in memory.
     Memory,
-    /// The same with a control address, as the packages start it.
+    /// The same with a control address.
     Control,
     /// The same, and the oracle checks the broker's events while it runs.
     Verify,
@@ -26,6 +26,8 @@ pub(crate) enum System {
     Recent,
     /// Like [`System::Memory`], with a data directory.
     Files,
+    /// One node of our broker, started exactly as the packages start it.
+    Embedded,
     /// Apache Kafka, a process for each node, which is broker and controller (KRaft).
     Kafka,
     /// librdkafka's mock cluster: one thread for all brokers. It keeps the last 5 MiB of a partition and replicates
@@ -59,6 +61,13 @@ pub(crate) struct Places {
     pub(crate) python: PathBuf,
 }
 
+impl Places {
+    /// The root of the repository.
+    pub(crate) fn root(&self) -> anyhow::Result<&Path> {
+        self.sources.ancestors().nth(2).context("no workspace")
+    }
+}
+
 /// A running cluster.
 pub(crate) struct Cluster {
     pub(crate) system: System,
@@ -74,12 +83,13 @@ pub(crate) struct Cluster {
 
 impl System {
     /// In the order of the columns.
-    pub(crate) const ALL: [System; 8] = [
+    pub(crate) const ALL: [System; 9] = [
         System::Memory,
         System::Control,
         System::Verify,
         System::Recent,
         System::Files,
+        System::Embedded,
         System::Kafka,
         System::Mock,
         System::Kfake,
@@ -92,6 +102,7 @@ impl System {
             System::Verify => "verify",
             System::Recent => "recent",
             System::Files => "files",
+            System::Embedded => "embedded",
             System::Kafka => "kafka",
             System::Mock => "mock",
             System::Kfake => "kfake",
@@ -131,6 +142,13 @@ impl System {
                 }
                 bootstrap = ready_line(&mut processes, command.stdout(Stdio::piped()))?;
                 ready = Some(began.elapsed());
+            }
+            System::Embedded => {
+                ensure!(nodes == 1 && settings.is_empty(), "an embedded broker has one node, and no settings");
+                let mut command = Command::new(&places.bellwether);
+                // It stops when its standard input is closed.
+                command.args(["broker", "--embedded"]).stdin(Stdio::piped());
+                bootstrap = ready_line(&mut processes, command.stdout(Stdio::piped()))?;
             }
             System::Kafka => {
                 for command in &mut nodes_of_kafka {

@@ -1,4 +1,4 @@
-// Runs a typical small test with franz-go, again and again: `whole_test BOOTSTRAP TIMES SYSTEM`.
+// Runs a typical small test with franz-go, again and again: `whole_test BOOTSTRAP TIMES SYSTEM tuned|defaults`.
 // Prints the microseconds of each run on a line.
 package main
 
@@ -19,13 +19,12 @@ import (
 const records = 10
 
 func main() {
-	if len(os.Args) != 4 {
-		log.Fatal("usage: whole_test BOOTSTRAP TIMES SYSTEM")
+	if len(os.Args) != 5 {
+		log.Fatal("usage: whole_test BOOTSTRAP TIMES SYSTEM tuned|defaults")
 	}
 	times, err := strconv.Atoi(os.Args[2])
 	check(err)
-	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-	defer cancel()
+	ctx := context.Background()
 	for nth := range times {
 		began, name := time.Now(), fmt.Sprint("test-", nth)
 		write(ctx, name)
@@ -40,21 +39,28 @@ func isMock() bool {
 	return os.Args[3] == "mock"
 }
 
+// A tuned test waits as little as it can, so that the time is the cluster's and not that of the client's pauses.
+// Otherwise the client has its default settings.
+func isTuned() bool {
+	return os.Args[4] == "tuned"
+}
+
 func check(err error) {
 	if err != nil {
 		log.Fatal(err)
 	}
 }
 
-// A client that retries soon, so that the time is the cluster's and not that of the client's pauses.
 func connect(options ...kgo.Opt) *kgo.Client {
 	const pause = 10 * time.Millisecond
-	if isMock() {
-		options = append(options, kgo.MaxVersions(kversion.V2_3_0()))
+	if isTuned() {
+		options = append(options, kgo.MetadataMinAge(pause), kgo.RetryBackoffFn(func(int) time.Duration { return pause }),
+			kgo.RequestRetries(1000), kgo.UnknownTopicRetries(-1), kgo.DisableClientMetrics())
+		if isMock() {
+			options = append(options, kgo.MaxVersions(kversion.V2_3_0()))
+		}
 	}
-	client, err := kgo.NewClient(append(options, kgo.SeedBrokers(os.Args[1]), kgo.MetadataMinAge(pause),
-		kgo.RetryBackoffFn(func(int) time.Duration { return pause }), kgo.RequestRetries(1000),
-		kgo.UnknownTopicRetries(-1), kgo.DisableClientMetrics())...)
+	client, err := kgo.NewClient(append(options, kgo.SeedBrokers(os.Args[1]))...)
 	check(err)
 	return client
 }
@@ -68,7 +74,12 @@ func create(ctx context.Context, client *kgo.Client, topic string) {
 }
 
 func write(ctx context.Context, topic string) {
-	client := connect(kgo.AllowAutoTopicCreation(), kgo.RecordPartitioner(kgo.ManualPartitioner()), kgo.ProducerLinger(0))
+	var options []kgo.Opt
+	if isTuned() {
+		options = append(options, kgo.AllowAutoTopicCreation(), kgo.RecordPartitioner(kgo.ManualPartitioner()),
+			kgo.ProducerLinger(0))
+	}
+	client := connect(options...)
 	defer client.Close()
 	if !isMock() {
 		create(ctx, client, topic)
@@ -77,11 +88,22 @@ func write(ctx context.Context, topic string) {
 	for nth := range records {
 		all = append(all, &kgo.Record{Topic: topic, Value: []byte(strconv.Itoa(nth))})
 	}
-	check(client.ProduceSync(ctx, all...).FirstErr())
+	if isTuned() {
+		check(client.ProduceSync(ctx, all...).FirstErr())
+		return
+	}
+	for _, record := range all {
+		check(client.ProduceSync(ctx, record).FirstErr())
+	}
 }
 
 func read(ctx context.Context, topic string) {
-	client := connect(kgo.ConsumerGroup(topic), kgo.ConsumeTopics(topic), kgo.DisableAutoCommit())
+	// By default, franz-go starts at the earliest offset.
+	options := []kgo.Opt{kgo.ConsumerGroup(topic), kgo.ConsumeTopics(topic)}
+	if isTuned() {
+		options = append(options, kgo.DisableAutoCommit())
+	}
+	client := connect(options...)
 	defer client.Close()
 	for next := 0; next < records; {
 		fetches := client.PollFetches(ctx)
@@ -93,5 +115,7 @@ func read(ctx context.Context, topic string) {
 			next++
 		}
 	}
-	check(client.CommitUncommittedOffsets(ctx))
+	if isTuned() {
+		check(client.CommitUncommittedOffsets(ctx))
+	}
 }

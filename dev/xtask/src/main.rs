@@ -29,8 +29,8 @@ cargo xtask deep [STEP…] run the checks that are too slow for ci: several hour
 cargo xtask deep --merge [PAGE…]
                          add the results of other copies of that page; exit code 1 unless all steps have passed on this tree
 cargo xtask bench [ARG…] compare our broker with Apache Kafka, kfake and librdkafka's mock cluster under one load;
-                         needs a JDK, Maven, Go and Python 3. `--quick` takes a few minutes, `--out docs/benchmarks.md`
-                         rewrites the results; see `--help`
+                         needs a JDK, Maven, Go, Node.js and Python 3. `--quick` takes a few minutes, `--out
+                         docs/benchmarks.md` rewrites the results; see `--help`
 cargo xtask bench --baseline FILE
                          compare our broker only with an older build of it; exit code 1 if it is slower
 cargo xtask clients …    test all clients against the broker, and print a table; see `--help`

@@ -36,7 +36,7 @@ fn panel((nth, line): (usize, &Line)) -> String {
         line.label
     );
     let largest = line.values.iter().flatten().copied().fold(f64::MIN_POSITIVE, f64::max);
-    for (row, (((_, name), colour), value)) in SYSTEMS.into_iter().zip(COLOURS).zip(line.values).enumerate() {
+    for (row, (((_, name), colour), value)) in SYSTEMS.into_iter().zip(COLOURS).zip(&line.values).enumerate() {
         let (top, baseline) = ((row + 1) * ROW_HEIGHT, (row + 1) * ROW_HEIGHT + 13);
         // Even the smallest value stays visible.
         let length = value.map_or(0, |value| (value / largest * LONGEST_BAR).ceil() as usize);
