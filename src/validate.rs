@@ -11,7 +11,7 @@ use std::process::ExitCode;
 
 use bellwether_check::{As, Format};
 use bellwether_model::counterexample::Step;
-use bellwether_oracle::reader::Run;
+use bellwether_oracle::reader::RunEvents;
 use bellwether_oracle::{Coverage, RejectedAt, Rules, Unchecked, Verdict};
 use bellwether_trace::{Invariant, Rule};
 use maud::html;
@@ -70,9 +70,13 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let (mut results, mut sections) = (Vec::new(), Vec::new());
     let is_alone = runs.len() == 1;
     for run in runs {
-        let rules = judging.rules_for(run.as_ref().ok());
-        let result = RunResult::new(judging.verdict(&run, rules), run.as_ref().ok(), rules);
-        sections.extend(args.html.is_some().then(|| page::section(&result, run.as_ref().ok(), rules, is_alone)));
+        let events = run.as_ref().ok().map(|run| run as &dyn RunEvents);
+        let rules = judging.rules_for(events);
+        let result = RunResult::new(judging.verdict(&run, rules), events, rules);
+        sections.extend(args.html.is_some().then(|| page::section(&result, events, rules, is_alone)));
+        if let Ok(run) = run {
+            run.check_reads().map_err(input::without_cause)?;
+        }
         results.push(result);
     }
     print(&match args.format {
@@ -116,7 +120,7 @@ struct RunResult {
 }
 
 impl RunResult {
-    fn new(verdict: Verdict, run: Option<&Run>, rules: Rules) -> RunResult {
+    fn new(verdict: Verdict, run: Option<&dyn RunEvents>, rules: Rules) -> RunResult {
         let topics = run.map(Topics::of).unwrap_or_default();
         let mut result = RunResult { verdict, topics, loss: None };
         // The events after a rejection are unchecked, so they are no evidence of a loss.

@@ -1,23 +1,46 @@
 //! The files that `validate` reads, and the names of their topics.
 
 use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{BufRead as _, BufReader, Read as _};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 use bellwether_java::text::decode;
-use bellwether_oracle::reader::{BadRun, Run, read_files, runs_of};
+use bellwether_oracle::reader::{BadRun, ReadError, RunEvents, Source, StoredRun, check_paths, open_runs};
 use bellwether_trace::{Event, TopicId, TopicPartition};
 
 /// The runs in these files and directories. A file that is no trace says nothing about a broker, so it is an error.
-pub(super) fn runs(paths: &[PathBuf]) -> anyhow::Result<Vec<Result<Run, BadRun>>> {
-    // The error's message already includes its cause, so do not print the chain of causes too.
-    let read = read_files(&files(paths)?).map_err(|error| anyhow!("{error}"))?;
-    let texts = read.into_iter().map(|(path, bytes)| (path, decode(&bytes).into_owned().into_bytes()));
-    let runs = runs_of(&Vec::from_iter(texts));
+pub(super) fn runs(paths: &[PathBuf]) -> anyhow::Result<Vec<Result<StoredRun, BadRun>>> {
+    let files = files(paths)?;
+    check_paths(&files).map_err(without_cause)?;
+    let mut sources = Vec::new();
+    for path in files {
+        let source = source(&path).with_context(|| format!("cannot read {}", path.display()))?;
+        sources.push((path, source));
+    }
+    let runs = open_runs(sources).map_err(without_cause)?;
     if let Some(bad) = runs.iter().filter_map(|run| run.as_ref().err()).find(|bad| bad.fault.is_no_trace()) {
         bail!("cannot read {} as a trace. {}", bad.fault.file.display(), bad.fault.why);
     }
     Ok(runs)
+}
+
+/// The error's message already includes its cause, so the chain of causes must not be printed too.
+pub(super) fn without_cause(error: ReadError) -> anyhow::Error {
+    anyhow!("{error}")
+}
+
+/// A file is read in place, more than once. That is impossible for a pipe, and for a file that must be decoded because
+/// it begins with a byte-order mark, so these are kept in memory.
+fn source(path: &Path) -> std::io::Result<Source> {
+    let mut file = BufReader::new(File::open(path)?);
+    if file.get_ref().metadata()?.is_file() && file.fill_buf()?.starts_with(b"{") {
+        return Ok(Source::Disk(path.to_owned()));
+    }
+    let mut bytes = Vec::new();
+    file.read_to_end(&mut bytes)?;
+    Ok(Source::Memory(decode(&bytes).as_bytes().into()))
 }
 
 /// The paths, with each directory replaced by the traces in it and below it.
@@ -54,8 +77,8 @@ fn collect(directory: &Path, files: &mut Vec<PathBuf>) -> std::io::Result<()> {
 pub(super) struct Topics(BTreeMap<TopicId, String>);
 
 impl Topics {
-    pub(super) fn of(run: &Run) -> Topics {
-        let created = run.lines().filter_map(|(_, line)| match &line.event {
+    pub(super) fn of(run: &dyn RunEvents) -> Topics {
+        let created = run.outline().filter_map(|(_, line)| match &line.event {
             Event::Create { tp, topic, .. } => Some((tp.topic, topic.clone())),
             _ => None,
         });

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use bellwether_model::counterexample::Step;
-use bellwether_oracle::reader::Run;
+use bellwether_oracle::reader::RunEvents;
 use bellwether_trace::{Change, ErrorCode, Event, FetchEffect, Line, NodeId, PartitionState, Recover, TopicPartition};
 
 /// A longer story loses steps from its middle.
@@ -94,15 +94,15 @@ impl History {
 impl Loss {
     /// The first loss in a run, or in one of its partitions. It misses a record in whose place the new leader already
     /// had another one.
-    pub(super) fn first(run: &Run, only: Option<TopicPartition>) -> Option<Loss> {
+    pub(super) fn first(run: &dyn RunEvents, only: Option<TopicPartition>) -> Option<Loss> {
         let mut histories: BTreeMap<TopicPartition, History> = BTreeMap::new();
-        run.lines().enumerate().find_map(|(position, (_, line))| {
+        run.events().enumerate().find_map(|(position, (_, line))| {
             for (tp, state) in decisions(&line.event) {
                 histories.entry(tp).or_default().epoch = state.leader_epoch;
             }
             let partition = line.event.partition().filter(|tp| only.is_none_or(|only| only == *tp))?;
             let history = histories.get_mut(&partition)?;
-            let leader = history.follow(position, line)?;
+            let leader = history.follow(position, &line)?;
             let offsets = history.beyond(leader);
             (!offsets.is_empty()).then(|| {
                 let kept = history.acknowledged.iter().rfind(|batch| batch.offsets.end <= leader.log_end);
@@ -164,12 +164,12 @@ fn decisions(event: &Event) -> Vec<(TopicPartition, &PartitionState)> {
 }
 
 /// The events at these positions of the run that change the partition's logs, its leader or its ISR.
-fn story(run: &Run, tp: TopicPartition, positions: Range<usize>) -> Vec<Step> {
+fn story(run: &dyn RunEvents, tp: TopicPartition, positions: Range<usize>) -> Vec<Step> {
     let (mut replicas, mut exists, mut steps) = (BTreeMap::<NodeId, Replica>::new(), false, Vec::new());
-    let lines = run.lines().map(|(_, line)| line).enumerate().take(positions.end);
+    let lines = run.events().map(|(_, line)| line).enumerate().take(positions.end);
     for (position, line) in lines.filter(|(_, line)| line.event.partition().is_none_or(|other| other == tp)) {
         exists |= matches!(line.event, Event::Create { .. });
-        let step = of_controller(&line.event, tp).or_else(|| replicas.entry(line.n).or_default().tell(line, tp));
+        let step = of_controller(&line.event, tp).or_else(|| replicas.entry(line.n).or_default().tell(&line, tp));
         steps.extend(step.filter(|_| exists && positions.contains(&position)));
     }
     if steps.len() > MOST_STEPS + 1 {

@@ -1,7 +1,7 @@
 //! The section of `validate --html` for one run.
 
 use bellwether_model::counterexample::{Fact, Mark, MarkKind, Node, Step};
-use bellwether_oracle::reader::Run;
+use bellwether_oracle::reader::{Run, RunEvents};
 use bellwether_oracle::{Moment, RejectedAt, Rules, Verdict, moments_until};
 use maud::{Markup, html};
 
@@ -13,7 +13,7 @@ use crate::report::page;
 const MOST_UNFOLDED: usize = 12;
 
 /// If the run `is_alone` on its page, the page's opening has already named its lost record.
-pub(super) fn section(result: &RunResult, run: Option<&Run>, rules: Rules, is_alone: bool) -> Markup {
+pub(super) fn section(result: &RunResult, run: Option<&dyn RunEvents>, rules: Rules, is_alone: bool) -> Markup {
     let diagram = |last: &RejectedAt, is_allowed| {
         let moments = run.map(|run| moments_until(run, rules, last)).unwrap_or_default();
         diagram(last, is_allowed, moments, &result.topics)
@@ -51,7 +51,7 @@ fn last_marked(steps: &[Step]) -> Vec<Mark> {
 pub(crate) fn rejection(verdict: &Verdict, run: Option<&Run>) -> Markup {
     let Some(rejected) = &verdict.rejected_at else { return html! {} };
     let moments = run.map(|run| moments_until(run, Rules::ALL, rejected)).unwrap_or_default();
-    diagram(rejected, false, moments, &run.map(Topics::of).unwrap_or_default())
+    diagram(rejected, false, moments, &run.map(|run| Topics::of(run)).unwrap_or_default())
 }
 
 /// The events up to one that the model rejects, or that it allows although it breaks an invariant or a rule.

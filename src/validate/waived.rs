@@ -3,7 +3,7 @@
 use bellwether_model::check::{Changes, MODELS};
 use bellwether_model::kafka::{LACKING_FOR_CLIENTS, Protocol};
 use bellwether_model::replication;
-use bellwether_oracle::reader::{BadRun, Run};
+use bellwether_oracle::reader::{BadRun, RunEvents, StoredRun};
 use bellwether_oracle::{Rules, Unchecked, Verdict, accepts, judge};
 use bellwether_trace::Rule;
 
@@ -31,15 +31,15 @@ impl Judging {
     ///
     /// A rule such as `truncate.by-epoch` says how something is done. The model without it does that in another way,
     /// and would reject a run that follows the rule.
-    pub(super) fn rules_for(&self, run: Option<&Run>) -> Rules {
+    pub(super) fn rules_for(&self, run: Option<&dyn RunEvents>) -> Rules {
         let all = self.protocol.rules();
-        let Some(run) = run.filter(|run| !self.changes.is_empty() && !accepts(run, all)) else { return all };
+        let Some(run) = run.filter(|run| !self.changes.is_empty() && !accepts(*run, all)) else { return all };
         let put_back =
             |rules: Rules, rule: &Rule| Some(rules.with(*rule)).filter(|more| accepts(run, *more)).unwrap_or(rules);
         self.changes.without.iter().fold(self.changes.applied_to(self.protocol), put_back)
     }
 
-    pub(super) fn verdict(&self, run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
+    pub(super) fn verdict(&self, run: &Result<StoredRun, BadRun>, rules: Rules) -> Verdict {
         let without = &self.changes.without;
         let mut verdict = judge(run, rules);
         verdict.violations.retain(|at| without.iter().all(|rule| at.id.as_deref() != Some(rule.id())));

@@ -13,7 +13,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::reader::Run;
+use crate::reader::RunEvents;
 
 /// The indexes of a run's files that have format 1.
 #[derive(Clone, Debug, Default)]
@@ -29,8 +29,8 @@ pub(crate) struct Format1 {
 }
 
 impl FilesInFormat1 {
-    pub(crate) fn of(run: &Run) -> Self {
-        let files = run.files.iter().enumerate();
+    pub(crate) fn of(run: &dyn RunEvents) -> Self {
+        let files = run.files().into_iter().enumerate();
         FilesInFormat1(files.filter(|(_, file)| file.header.format == 1).map(|(index, _)| index).collect())
     }
 

@@ -9,7 +9,7 @@ use bellwether_model::replication::{Rules, guards, violations};
 use bellwether_trace::{Invariant, Line, Rule, TopicPartition};
 
 use crate::hindsight::Hindsight;
-use crate::reader::{BadRun, ReadError, Run, read_runs};
+use crate::reader::{BadRun, ReadError, RunEvents, read_runs};
 use crate::{Coverage, Oracle, Rejection};
 
 /// The root cause of a violation is only searched for if the run was rejected within this many events.
@@ -74,22 +74,23 @@ pub fn validate_files(paths: &[PathBuf]) -> Result<Vec<Verdict>, ReadError> {
 }
 
 /// Checks a run against the models with these rules.
-pub fn judge(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
+pub fn judge(run: &Result<impl RunEvents, BadRun>, rules: Rules) -> Verdict {
+    match run {
+        Ok(run) => judge_events(run, rules),
+        Err(bad) => Verdict {
+            run: bad.id.clone(),
+            files: bad.files.clone(),
+            accepted: false,
+            rejected_at: Some(unreadable(bad)),
+            violations: Vec::new(),
+            coverage: Coverage::default(),
+            seconds: 0.0,
+        },
+    }
+}
+
+fn judge_events(run: &dyn RunEvents, rules: Rules) -> Verdict {
     let begun = Instant::now();
-    let run = match run {
-        Ok(run) => run,
-        Err(bad) => {
-            return Verdict {
-                run: bad.id.clone(),
-                files: bad.files.clone(),
-                accepted: false,
-                rejected_at: Some(unreadable(bad)),
-                violations: Vec::new(),
-                coverage: Coverage::default(),
-                seconds: 0.0,
-            };
-        }
-    };
     // With all rules, a step that breaks an invariant is rejected.
     let lacks_rules = rules != Rules::ALL;
     let hindsight = Hindsight::of(run, rules);
@@ -98,8 +99,8 @@ pub fn judge(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
     let mut allowed = 0;
     let mut rejected_at = None;
     for (file, line, lost) in hindsight.steps(run) {
-        if let Err(rejection) = oracle.step_unless_lost(file, line, lost) {
-            let mut report = report(&oracle, run, file, line, rejection);
+        if let Err(rejection) = oracle.step_unless_lost(file, &line, lost) {
+            let mut report = report(&oracle, run, file, &line, rejection);
             if let Some(rule) = root_of(run, rules, &hindsight, allowed, report.id.as_deref()) {
                 report.id = Some(rule.id().into());
             }
@@ -108,15 +109,15 @@ pub fn judge(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
         }
         allowed += 1;
         if lacks_rules {
-            violations.look(&oracle, run, file, line);
+            violations.look(&oracle, run, file, &line);
         }
     }
     if lacks_rules {
         violations.reports.extend(harmful_to_clients(run, rules, &hindsight, allowed));
     }
     Verdict {
-        run: run.id.clone(),
-        files: run.files.iter().map(|file| (file.path.clone(), file.lines.len() as u64)).collect(),
+        run: run.id().to_owned(),
+        files: run.files().iter().map(|file| (file.path.to_owned(), file.events)).collect(),
         accepted: rejected_at.is_none(),
         rejected_at,
         violations: violations.reports,
@@ -127,7 +128,7 @@ pub fn judge(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
 
 /// Whether the models with these rules allow every step of a run. It takes one pass, while [`judge`] may need several
 /// to find causes and violations.
-pub fn accepts(run: &Run, rules: Rules) -> bool {
+pub fn accepts(run: &dyn RunEvents, rules: Rules) -> bool {
     first_rejection(run, rules, &Hindsight::of(run, rules), usize::MAX).is_none()
 }
 
@@ -147,14 +148,15 @@ fn unreadable(bad: &BadRun) -> RejectedAt {
     }
 }
 
-fn report(oracle: &Oracle, run: &Run, file: usize, line: &Line, rejection: Rejection) -> RejectedAt {
-    let path = run.files.get(file).map(|f| f.path.clone()).unwrap_or_default();
-    oracle.report(path, run.files.len(), file, line, rejection)
+fn report(oracle: &Oracle, run: &dyn RunEvents, file: usize, line: &Line, rejection: Rejection) -> RejectedAt {
+    let files = run.files();
+    let path = files.get(file).map(|file| file.path.to_owned()).unwrap_or_default();
+    oracle.report(path, files.len(), file, line, rejection)
 }
 
 /// Finds the root cause of a rejection, which may be an earlier event that violated another rule. In that case the
 /// model accepts the whole run so far once the other rule is switched off.
-fn root_of(run: &Run, rules: Rules, hindsight: &Hindsight, nth: usize, id: Option<&str>) -> Option<Rule> {
+fn root_of(run: &dyn RunEvents, rules: Rules, hindsight: &Hindsight, nth: usize, id: Option<&str>) -> Option<Rule> {
     let broken = id.map(str::parse).transpose().ok().filter(|_| nth <= SHORT)?;
     let explains = |rules| first_rejection(run, rules, hindsight, nth + 1).is_none();
     let mut candidates = Rule::ALL.iter().copied().filter(|rule| guards::may_cause(rules, *rule, broken));
@@ -162,7 +164,7 @@ fn root_of(run: &Run, rules: Rules, hindsight: &Hindsight, nth: usize, id: Optio
 }
 
 /// For each rule of [`LACKING_FOR_CLIENTS`], the first of the run's first `steps` that it would have rejected.
-fn harmful_to_clients(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usize) -> Vec<RejectedAt> {
+fn harmful_to_clients(run: &dyn RunEvents, rules: Rules, hindsight: &Hindsight, steps: usize) -> Vec<RejectedAt> {
     // Most runs break few of them or none, and one pass clears all the others.
     let mut kept = LACKING_FOR_CLIENTS.to_vec();
     while !kept.is_empty()
@@ -181,11 +183,11 @@ fn harmful_to_clients(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usi
 }
 
 /// Validates only the run's first `steps`.
-fn first_rejection(run: &Run, rules: Rules, hindsight: &Hindsight, steps: usize) -> Option<RejectedAt> {
+fn first_rejection(run: &dyn RunEvents, rules: Rules, hindsight: &Hindsight, steps: usize) -> Option<RejectedAt> {
     let mut oracle = Oracle::for_run(run, rules);
     hindsight.steps(run).take(steps).find_map(|(file, line, lost)| {
-        let rejection = oracle.step_unless_lost(file, line, lost).err()?;
-        Some(report(&oracle, run, file, line, rejection))
+        let rejection = oracle.step_unless_lost(file, &line, lost).err()?;
+        Some(report(&oracle, run, file, &line, rejection))
     })
 }
 
@@ -198,7 +200,7 @@ struct Violations {
 
 impl Violations {
     /// Checks the invariants of the partitions that an accepted event may have changed.
-    fn look(&mut self, oracle: &Oracle, run: &Run, file: usize, line: &Line) {
+    fn look(&mut self, oracle: &Oracle, run: &dyn RunEvents, file: usize, line: &Line) {
         if let Some((&tp, groups)) = line.event.coordinator().and_then(|tp| oracle.groups.get_key_value(&tp)) {
             for (invariant, why) in groups.violated.iter().filter(|(i, _)| self.known.insert((tp, *i))) {
                 let violation = Rejection { partition: Some(tp), id: Some(invariant.id()), why: why.clone() };

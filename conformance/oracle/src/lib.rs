@@ -203,7 +203,7 @@ impl Oracle {
     }
 
     /// An oracle for the events of this run, whose files may have an earlier format.
-    fn for_run(run: &reader::Run, rules: Rules) -> Self {
+    fn for_run(run: &dyn reader::RunEvents, rules: Rules) -> Self {
         Oracle { rules, files_in_format_1: FilesInFormat1::of(run), ..Oracle::default() }
     }
 

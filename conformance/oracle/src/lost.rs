@@ -8,17 +8,17 @@ use bellwether_model::rules::Rules;
 use bellwether_trace::{Event, Line, LogEnd, NodeId, TopicPartition};
 
 use super::quorum::{self, Quorum};
-use crate::reader::Run;
+use crate::reader::RunEvents;
 
 /// The positions in the run of the decisions that never took effect.
-pub(super) fn decisions(run: &Run, rules: Rules) -> BTreeSet<usize> {
+pub(super) fn decisions(run: &dyn RunEvents, rules: Rules) -> BTreeSet<usize> {
     &unflushed(run) | &uncommitted(run, rules)
 }
 
 /// The decisions whose batch is not committed by the end of the run, or by the quorum's first invalid step.
-fn uncommitted(run: &Run, rules: Rules) -> BTreeSet<usize> {
+fn uncommitted(run: &dyn RunEvents, rules: Rules) -> BTreeSet<usize> {
     let mut tracker = DecisionTracker::default();
-    run.lines().enumerate().for_each(|(nth, (_, line))| tracker.follow(rules, nth, line));
+    run.outline().for_each(|(nth, line)| tracker.follow(rules, nth, line));
     tracker.uncommitted
 }
 
@@ -80,11 +80,11 @@ impl DecisionTracker {
 }
 
 /// The decisions that a fixed controller lost in a power failure: those beyond the log end found at recovery.
-fn unflushed(run: &Run) -> BTreeSet<usize> {
+fn unflushed(run: &dyn RunEvents) -> BTreeSet<usize> {
     let mut lost = BTreeSet::new();
     // By controller: the positions of its decisions, with the last metadata offset written by each.
     let mut decided: BTreeMap<NodeId, Vec<(usize, Option<i64>)>> = BTreeMap::new();
-    for (nth, (_, line)) in run.lines().enumerate() {
+    for (nth, line) in run.outline() {
         if let Some(last) = last_record(&line.event) {
             decided.entry(line.n).or_default().push((nth, last));
         }

@@ -6,7 +6,7 @@ use bellwether_model::replication::Rules;
 use bellwether_trace::{Line, TopicPartition};
 
 use crate::hindsight::Hindsight;
-use crate::reader::Run;
+use crate::reader::RunEvents;
 use crate::{Oracle, RejectedAt, Rejection, Shown, explain};
 
 /// An event, and the state after it.
@@ -25,15 +25,15 @@ pub struct Moment {
 /// The events that lead to a rejection or a violation that [`judge`](crate::judge()) has reported.
 ///
 /// Validates the run twice, because describing every state in a single pass would take far longer.
-pub fn moments_until(run: &Run, rules: Rules, last: &RejectedAt) -> Vec<Moment> {
+pub fn moments_until(run: &dyn RunEvents, rules: Rules, last: &RejectedAt) -> Vec<Moment> {
     let hindsight = Hindsight::of(run, rules);
     let Some((shown, partition)) = exchange(run, rules, &hindsight, last) else { return Vec::new() };
     let (mut oracle, mut moments) = (Oracle::for_run(run, rules), Vec::new());
     let mut wanted = shown.iter().peekable();
     for (file, line, lost) in hindsight.steps(run) {
-        let accepted = oracle.step_unless_lost(file, line, lost).is_ok();
+        let accepted = oracle.step_unless_lost(file, &line, lost).is_ok();
         if let Some(shown) = wanted.next_if(|shown| (shown.file, shown.line) == (file, line.s + 2)) {
-            moments.push(moment(run, shown, oracle.state_of(partition, line)));
+            moments.push(moment(run, shown, oracle.state_of(partition, &line)));
         }
         if !accepted || wanted.peek().is_none() {
             break;
@@ -44,15 +44,15 @@ pub fn moments_until(run: &Run, rules: Rules, last: &RejectedAt) -> Vec<Moment> 
 
 /// The events that the report `last` shows, and their partition.
 fn exchange(
-    run: &Run,
+    run: &dyn RunEvents,
     rules: Rules,
     hindsight: &Hindsight,
     last: &RejectedAt,
 ) -> Option<(Vec<Shown>, Option<TopicPartition>)> {
     let mut oracle = Oracle::for_run(run, rules);
     hindsight.steps(run).find_map(|(file, line, lost)| {
-        let partition = match oracle.step_unless_lost(file, line, lost) {
-            Ok(()) if last.line == line.s + 2 && last.file == run.files[file].path => last.partition,
+        let partition = match oracle.step_unless_lost(file, &line, lost) {
+            Ok(()) if last.line == line.s + 2 && last.file == run.files()[file].path => last.partition,
             Ok(()) => return None,
             Err(rejection) => rejection.partition,
         };
@@ -65,14 +65,15 @@ fn exchange(
     })
 }
 
-fn moment(run: &Run, shown: &Shown, state: String) -> Moment {
+fn moment(run: &dyn RunEvents, shown: &Shown, state: String) -> Moment {
     let name = |end: String| if end == explain::CONTROLLER { "controller".to_owned() } else { format!("node {end}") };
     let parties = match explain::message(shown.node, &shown.event) {
         Some((left, arrow, right)) if arrow.starts_with('<') => vec![name(right), name(left)],
         Some((left, _, right)) => vec![name(left), name(right)],
         None => vec![name(shown.node.to_string())],
     };
-    let file = run.files.get(shown.file).filter(|_| run.files.len() > 1).and_then(|file| file.path.file_name());
+    let files = run.files();
+    let file = files.get(shown.file).filter(|_| files.len() > 1).and_then(|file| file.path.file_name());
     let place =
         format!("line {}{}", shown.line, file.map(|name| format!(" of {}", name.display())).unwrap_or_default());
     Moment { place, parties, event: explain::line(&shown.event), state }

@@ -5,22 +5,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_trace::{Event, Line, LogEnd, NodeId};
 
 use crate::lost::last_record;
-use crate::reader::Run;
+use crate::reader::RunEvents;
 
 /// The positions in the run of the decisions that never took effect.
 ///
 /// A controller becomes active only after its epoch has a committed record. So its `activate` settles every earlier
 /// epoch: what is not committed by then never will be. That includes whatever a deposed controller decides later.
-pub(crate) fn lost_decisions(run: &Run) -> BTreeSet<usize> {
+pub(crate) fn lost_decisions(run: &dyn RunEvents) -> BTreeSet<usize> {
     let activations: BTreeMap<i32, LogEnd> =
-        BTreeMap::from_iter(run.lines().filter_map(|(_, line)| match &line.event {
+        BTreeMap::from_iter(run.outline().filter_map(|(_, line)| match &line.event {
             Event::Activate(activate) => Some((activate.epoch, activate.committed)),
             _ => None,
         }));
     // For each controller: its epoch, and whether one of its decisions in that epoch is lost.
     let mut controllers: BTreeMap<NodeId, (i32, bool)> = BTreeMap::new();
     let (mut lost, mut latest) = (BTreeSet::new(), i32::MIN);
-    for (nth, (_, line)) in run.lines().enumerate() {
+    for (nth, line) in run.outline() {
         if let Event::Activate(activate) = &line.event {
             controllers.insert(line.n, (activate.epoch, false));
             latest = latest.max(activate.epoch);
@@ -43,13 +43,13 @@ pub(crate) fn lost_decisions(run: &Run) -> BTreeSet<usize> {
 ///
 /// A process that is killed before its `recover` has written no record, so it had the logs that the next process finds.
 /// If no `recover` follows, only a broker's first `launch` has a `start`.
-pub(crate) fn starts(run: &Run, lost: &BTreeSet<usize>) -> BTreeMap<usize, Line> {
+pub(crate) fn starts(run: &dyn RunEvents, lost: &BTreeSet<usize>) -> BTreeMap<usize, Line> {
     let mut starts = BTreeMap::new();
     // For each broker: the broker epoch of its current process, and its launches that wait for a `recover`.
     let mut epochs: BTreeMap<NodeId, Option<i64>> = BTreeMap::new();
     let mut open: BTreeMap<NodeId, Vec<(usize, &Line, bool)>> = BTreeMap::new();
     let start = |line: &Line, logs, clean| Line { event: Event::Start { logs, clean }, ..*line };
-    for (nth, (_, line)) in run.lines().enumerate() {
+    for (nth, line) in run.outline() {
         match &line.event {
             Event::Launch(launch) => {
                 let previous = epochs.insert(line.n, None);

@@ -1,6 +1,6 @@
 //! Malformed traces are rejected at the right line, and a killed process is distinguished from a truncated file.
 
-use bellwether_trace::{Header, TopicPartition, write_header, write_line};
+use bellwether_trace::{Event, NodeId, TopicPartition, write_header, write_line};
 
 use super::*;
 
@@ -140,4 +140,37 @@ fn missing_and_duplicate_files_are_errors() {
     fs::write(&path, text("r", &[1], &[(1, 1, start()), (1, 2, end(1))])).unwrap();
     assert!(read_runs(std::slice::from_ref(&path)).unwrap()[0].is_ok());
     assert!(matches!(read_runs(&[path.clone(), path]), Err(ReadError::Twice { .. })));
+}
+
+fn stored(path: &Path) -> StoredRun {
+    open_runs(vec![(path.into(), Source::Disk(path.into()))]).unwrap().pop().unwrap().unwrap()
+}
+
+#[test]
+fn a_stored_run_has_the_events_of_its_part_of_the_file_and_keeps_only_the_outline() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let before_the_reset = text("a", &[1], &[(1, 1, start()), (1, 2, end(1))]);
+    let after_the_reset = text("b", &[1], &[(1, 3, start()), (1, 4, read()), (1, 5, start()), (1, 6, end(3))]);
+    fs::write(&file, [before_the_reset, after_the_reset].concat()).unwrap();
+    let run = stored(file.path());
+    assert_eq!(Vec::from_iter(run.events().map(|(_, line)| line.l)), [3, 4, 5, 6]);
+    assert_eq!(Vec::from_iter(run.outline().map(|(position, _)| position)), [0, 2]);
+    assert!(run.check_reads().is_ok());
+}
+
+#[test]
+fn a_file_that_shrinks_or_vanishes_between_two_passes_is_an_error() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let whole = text("r", &[1], &[(1, 1, start()), (1, 2, read()), (1, 3, end(2))]);
+    fs::write(&file, &whole).unwrap();
+    let run = stored(file.path());
+    let without_the_end = text("r", &[1], &[(1, 1, start()), (1, 2, read())]);
+    for shorter in [&without_the_end[..], &whole[..whole.len() - 5]] {
+        fs::write(&file, shorter).unwrap();
+        assert_eq!(run.events().count(), 2);
+        assert!(matches!(run.check_reads(), Err(ReadError::Changed { .. })));
+    }
+    drop(file);
+    assert_eq!(run.events().count(), 0);
+    assert!(matches!(run.check_reads(), Err(ReadError::Io { .. })));
 }
