@@ -44,6 +44,7 @@ mod fault;
 mod files;
 mod flush;
 mod index;
+mod listing;
 mod log;
 mod memory;
 mod recovery;

@@ -11,6 +11,7 @@ use crate::compact;
 use crate::error::{LogError, TailError};
 use crate::files::{Files, producers_after};
 use crate::index::{Entries, Index, IndexEntry, OffsetEntry, TimeEntry};
+use crate::listing::Listing;
 use crate::log::LogConfig;
 use crate::segment::{self, Segment};
 use crate::snapshot;
@@ -76,10 +77,10 @@ struct Scan {
 pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> Result<Opened, LogError> {
     let io = || LogError::io(dir);
     fs::create_dir_all(dir).map_err(io())?;
-    compact::finish(dir).map_err(io())?;
+    let listing = compact::finish(dir).map_err(io())?;
     let marker = checkpoint::take_clean(dir).map_err(io())?;
-    let bases = segment::list(dir, segment::SUFFIX).map_err(io())?;
-    delete_orphans(dir, &bases).map_err(io())?;
+    let bases = listing.offsets(segment::SUFFIX);
+    delete_orphans(dir, &listing, &bases).map_err(io())?;
     let checkpointed = EpochCache::from_entries(checkpoint::read_epochs(dir).map_err(io())?);
     let trusted_below = if marker.is_some() { i64::MAX } else { checkpoints.recovery_point };
     let mut scan = read(dir, &bases, config, &checkpointed, checkpoints.log_start, trusted_below)?;
@@ -94,7 +95,8 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
     let truncated_bytes = cut_tail(dir, &bases, &mut scan)?;
     if scan.segments.len() < bases.len() {
         // The deleted segments were never opened with their transaction indexes.
-        delete_orphans(dir, bases.get(..scan.segments.len()).unwrap_or_default()).map_err(io())?;
+        let listing = Listing::of(dir).map_err(io())?;
+        delete_orphans(dir, &listing, bases.get(..scan.segments.len()).unwrap_or_default()).map_err(io())?;
     }
     let end = scan.end.unwrap_or(checkpoints.log_start);
     if scan.segments.is_empty() {
@@ -250,12 +252,12 @@ impl Scan {
 }
 
 /// Deletes indexes without a segment, and temporary index files.
-fn delete_orphans(dir: &Path, bases: &[i64]) -> std::io::Result<()> {
+fn delete_orphans(dir: &Path, listing: &Listing, bases: &[i64]) -> std::io::Result<()> {
     for suffix in [OffsetEntry::SUFFIX, TimeEntry::SUFFIX, AbortedTransaction::SUFFIX] {
-        for base in segment::list(dir, suffix)?.into_iter().filter(|base| bases.binary_search(base).is_err()) {
+        for base in listing.offsets(suffix).into_iter().filter(|base| bases.binary_search(base).is_err()) {
             fs::remove_file(dir.join(format!("{base:020}.{suffix}")))?;
         }
-        for base in segment::list(dir, &format!("{suffix}.tmp"))? {
+        for base in listing.offsets(&format!("{suffix}.tmp")) {
             fs::remove_file(dir.join(format!("{base:020}.{suffix}.tmp")))?;
         }
     }

@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use bellwether_env::fs::{self, File, OpenOptions};
-use bellwether_env::spare::with_spare_fd;
 use bellwether_state::AbortedTransaction;
 use bellwether_wire::BatchHeader;
 use bellwether_wire::batch::HEADER_LEN;
@@ -391,22 +390,4 @@ pub(crate) fn is_due(last: Option<OffsetEntry>, position: u64, interval: u64) ->
 
 fn path(dir: &Path, base_offset: i64) -> PathBuf {
     dir.join(format!("{base_offset:020}.{SUFFIX}"))
-}
-
-/// The base offsets of the files with this extension in a directory, ascending.
-pub(crate) fn list(dir: &Path, suffix: &str) -> io::Result<Vec<i64>> {
-    let mut bases = Vec::new();
-    for name in with_spare_fd(|| fs::read_dir(dir)?.map(|item| Ok(item?.file_name())).collect::<io::Result<Vec<_>>>())?
-    {
-        if let Some((digits, ending)) = name.to_str().and_then(|n| n.split_once('.'))
-            && ending == suffix
-            && digits.len() == 20
-            && let Ok(base) = digits.parse::<i64>()
-            && base >= 0
-        {
-            bases.push(base);
-        }
-    }
-    bases.sort_unstable();
-    Ok(bases)
 }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use bellwether_env::fs::{self, File};
 use bellwether_env::spare::with_spare_fd;
 
-use crate::segment;
+use crate::listing::Listing;
 use bellwether_state::{ProducerStates, SnapshotEntry};
 
 /// The file's extension.
@@ -41,7 +41,7 @@ pub(crate) fn write(dir: &Path, offset: i64, states: &ProducerStates, sync: bool
 
 /// The newest intact snapshot within these offsets, and its offset. Damaged ones that are newer are deleted.
 pub(crate) fn newest(dir: &Path, within: impl RangeBounds<i64>) -> io::Result<Option<(ProducerStates, i64)>> {
-    for offset in segment::list(dir, SUFFIX)?.into_iter().rev().filter(|offset| within.contains(offset)) {
+    for offset in Listing::of(dir)?.offsets(SUFFIX).into_iter().rev().filter(|offset| within.contains(offset)) {
         let path = path(dir, offset);
         if let Some(states) = decode(&with_spare_fd(|| fs::read(&path))?) {
             return Ok(Some((states, offset)));
@@ -53,7 +53,7 @@ pub(crate) fn newest(dir: &Path, within: impl RangeBounds<i64>) -> io::Result<Op
 
 /// Deletes the snapshots of these offsets.
 pub(crate) fn delete_where(dir: &Path, gone: impl Fn(i64) -> bool) -> io::Result<()> {
-    for offset in segment::list(dir, SUFFIX)?.into_iter().filter(|o| gone(*o)) {
+    for offset in Listing::of(dir)?.offsets(SUFFIX).into_iter().filter(|o| gone(*o)) {
         fs::remove_file(path(dir, offset))?;
     }
     Ok(())
@@ -62,7 +62,7 @@ pub(crate) fn delete_where(dir: &Path, gone: impl Fn(i64) -> bool) -> io::Result
 /// Deletes snapshots that are about to contradict the log. The deletion is flushed, so a power failure does not bring
 /// them back.
 pub(crate) fn invalidate(dir: &Path, within: impl RangeBounds<i64>) -> io::Result<()> {
-    let mut offsets = segment::list(dir, SUFFIX)?;
+    let mut offsets = Listing::of(dir)?.offsets(SUFFIX);
     offsets.retain(|offset| within.contains(offset));
     offsets.iter().try_for_each(|offset| fs::remove_file(path(dir, *offset)))?;
     if offsets.is_empty() { Ok(()) } else { with_spare_fd(|| File::open(dir)?.sync_all()) }
@@ -70,8 +70,10 @@ pub(crate) fn invalidate(dir: &Path, within: impl RangeBounds<i64>) -> io::Resul
 
 /// Deletes snapshots without a segment, except the last one, which a clean shutdown left (`removeStraySnapshots`).
 pub(crate) fn delete_strays(dir: &Path, bases: &[i64]) -> io::Result<()> {
-    let newest = segment::list(dir, SUFFIX)?.last().copied();
-    delete_where(dir, |offset| Some(offset) != newest && bases.binary_search(&offset).is_err())
+    let mut older = Listing::of(dir)?.offsets(SUFFIX);
+    older.pop();
+    older.retain(|offset| bases.binary_search(offset).is_err());
+    older.into_iter().try_for_each(|offset| fs::remove_file(path(dir, offset)))
 }
 
 fn encode(states: &ProducerStates) -> Vec<u8> {
@@ -189,6 +191,6 @@ mod tests {
             write(dir.path(), offset, &ProducerStates::default(), false).expect("written");
         }
         delete_strays(dir.path(), &[0, 5]).expect("deleted");
-        assert_eq!(segment::list(dir.path(), SUFFIX).expect("a list"), [5, 9]);
+        assert_eq!(Listing::of(dir.path()).expect("a list").offsets(SUFFIX), [5, 9]);
     }
 }

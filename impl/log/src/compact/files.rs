@@ -21,6 +21,7 @@ use crate::aborted;
 use crate::error::LogError;
 use crate::fault;
 use crate::index::{Entries, IndexEntry, OffsetEntry, TimeEntry};
+use crate::listing::Listing;
 use crate::segment::{self, Segment};
 use crate::snapshot;
 use crate::walk::{self, Walk};
@@ -186,22 +187,24 @@ pub(crate) fn mark_deleted(dir: &Path, base: i64, leftovers: &mut Leftovers) -> 
     Ok(())
 }
 
-/// Completes a replacement that a crash interrupted. May be repeated.
-pub(crate) fn finish(dir: &Path) -> io::Result<()> {
-    for item in fs::read_dir(dir)? {
-        let path = item?.path();
-        let name = path.file_name().and_then(|n| n.to_str()).unwrap_or_default();
+/// Completes a replacement that a crash interrupted. May be repeated. Returns the segments and indexes that remain.
+pub(crate) fn finish(dir: &Path) -> io::Result<Listing> {
+    let listing = Listing::of(dir)?;
+    for name in listing.names() {
         let numbered = name.get(..20).is_some_and(|digits| digits.bytes().all(|b| b.is_ascii_digit()));
         if numbered && (name.ends_with(".cleaned") || name.ends_with(".deleted")) {
-            remove(&path)?;
+            remove(&dir.join(name))?;
         }
     }
-    let swaps = segment::list(dir, &format!("{}.{SWAP}", segment::SUFFIX))?;
+    let swaps = listing.offsets(&format!("{}.{SWAP}", segment::SUFFIX));
+    if swaps.is_empty() {
+        return Ok(listing);
+    }
     for base in &swaps {
         let swap = name(dir, *base, segment::SUFFIX, SWAP);
         let end = end_of(&swap, *base)?;
         // The swap file replaces the segments between its first offset and its last.
-        for old in segment::list(dir, segment::SUFFIX)?.into_iter().filter(|old| (base + 1..end).contains(old)) {
+        for old in Listing::of(dir)?.offsets(segment::SUFFIX).into_iter().filter(|old| (base + 1..end).contains(old)) {
             for suffix in [segment::SUFFIX, OffsetEntry::SUFFIX, TimeEntry::SUFFIX] {
                 remove(&name(dir, old, suffix, ""))?;
             }
@@ -213,7 +216,8 @@ pub(crate) fn finish(dir: &Path) -> io::Result<()> {
         }
         rename(&swap, &name(dir, *base, segment::SUFFIX, ""))?;
     }
-    if swaps.is_empty() { Ok(()) } else { sync(dir) }
+    sync(dir)?;
+    Listing::of(dir)
 }
 
 /// Where the good batches of a file end.

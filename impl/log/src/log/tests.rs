@@ -27,7 +27,7 @@ fn dir() -> TempDir {
 }
 
 fn segments(dir: &TempDir) -> Vec<i64> {
-    crate::segment::list(dir.path(), "log").expect("a list")
+    crate::listing::Listing::of(dir.path()).expect("a list").offsets("log")
 }
 
 /// All batch headers in the log, with their CRCs checked.

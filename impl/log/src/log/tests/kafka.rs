@@ -14,7 +14,7 @@ fn file(dir: &TempDir, base: i64, suffix: &str) -> std::path::PathBuf {
 }
 
 fn named(dir: &TempDir, suffix: &str) -> Vec<i64> {
-    crate::segment::list(dir.path(), suffix).expect("a list")
+    crate::listing::Listing::of(dir.path()).expect("a list").offsets(suffix)
 }
 
 fn open_at(dir: &TempDir, recovery_point: i64, log_start: i64) -> (Log, Recovery) {
