@@ -27,6 +27,7 @@ mod resets;
 mod security;
 mod seed;
 mod shares;
+mod short_waits;
 mod sweep;
 mod terminal;
 mod verdict;

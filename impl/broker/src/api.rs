@@ -4,6 +4,7 @@ mod alter_configs;
 mod auto_create;
 mod describe_configs;
 mod fetch;
+mod fetch_wait;
 mod find_coordinator;
 mod groups;
 mod log_dirs;

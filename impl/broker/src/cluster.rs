@@ -10,7 +10,7 @@ use crate::config::{CLUSTER_ID, Config};
 use crate::continuity::{self, Continuity};
 use crate::error::StartError;
 use crate::net::OpenListeners;
-use crate::node::{Node, UnderTest};
+use crate::node::Node;
 use crate::replica::{NODE_FOLDER, Store, check_cluster_folder};
 use crate::sink::TraceSink;
 
@@ -43,7 +43,7 @@ impl Cluster {
             if nodes > 1 {
                 node.voters.clone_from(&voters);
             }
-            let start = Node::start_on(listeners, node, cluster.sink.clone(), continuity.clone(), UnderTest::default());
+            let start = Node::start_on(listeners, node, cluster.sink.clone(), continuity.clone(), None);
             cluster.nodes.push(start.await?);
         }
         Ok(cluster)

@@ -157,6 +157,11 @@ pub struct Config {
     pub max_connections_per_ip_overrides: Vec<(String, usize)>,
     pub connections_max_idle_ms: i64,
     pub connection_stall_ms: u64,
+    /// bellwether.short.waits: whether the broker shortens the waits that slow a test down.
+    pub short_waits: bool,
+    /// Whether this node's controller lets its own broker register before the session of the broker's previous process
+    /// has expired. No setting has this name. deviation[broker.quick-restart]
+    pub quick_restart: bool,
     pub answers_max_bytes: usize,
     pub run_id: Option<String>,
     pub rules: Rules,
@@ -228,6 +233,8 @@ impl Default for Config {
             max_connections_per_ip_overrides: Vec::new(),
             connections_max_idle_ms: 600_000,
             connection_stall_ms: 60_000,
+            short_waits: false,
+            quick_restart: false,
             answers_max_bytes: 32 << 20,
             run_id: None,
             rules: Rules::all(),

@@ -48,8 +48,6 @@ pub(crate) struct ControllerNode {
     active: watch::Sender<Option<Active>>,
     /// The brokers that fetch from this node.
     observers: Mutex<Observers>,
-    /// Whether this node's broker may register without waiting for the session of its previous process to expire.
-    quick_restart: bool,
 }
 
 impl ControllerNode {
@@ -58,7 +56,6 @@ impl ControllerNode {
         runtime: Arc<Runtime>,
         store: Arc<Store>,
         mut recovered: Recovered,
-        quick_restart: bool,
     ) -> Result<Arc<ControllerNode>, StartError> {
         let mut bootstrap = recovered.bootstrap.take().unwrap_or_default();
         bootstrap.extend(runtime.config.release().initial_records());
@@ -70,7 +67,6 @@ impl ControllerNode {
             replayed: watch::Sender::new(0),
             active: watch::Sender::new(None),
             observers: Mutex::default(),
-            quick_restart,
             runtime,
             store,
         });

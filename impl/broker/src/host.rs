@@ -21,6 +21,7 @@ use std::sync::Arc;
 use bellwether_core::Machine;
 use bellwether_trace::TopicPartition;
 use parking_lot::RwLock;
+use tokio::sync::Notify;
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use crate::metadata::Metadata;
@@ -58,6 +59,16 @@ pub(crate) fn expire(groups: &Groups, transactions: &Transactions, shares: &Arc<
     groups.host.shards().iter().for_each(|shard| shard.expire());
 }
 
+/// Waits until this broker's coordinator for a key serves requests. That may never happen.
+pub(crate) async fn until_loaded(groups: &Groups, transactions: &Transactions, topic: CoordinatorTopic, key: &str) {
+    match topic {
+        CoordinatorTopic::Offsets => groups.host.until_loaded(key).await,
+        CoordinatorTopic::Transactions => transactions.host.until_loaded(key).await,
+        // Only brokers call share coordinators, and they retry quickly.
+        CoordinatorTopic::Shares => {}
+    }
+}
+
 /// Creates a partition's machine for a leader epoch.
 type New<M> = Box<dyn Fn(TopicPartition, i32) -> M + Send + Sync>;
 
@@ -68,6 +79,8 @@ struct Host<M: Machine> {
     machine: New<M>,
     /// By partition.
     shards: RwLock<BTreeMap<i32, Arc<Shard<M, Led>>>>,
+    /// Notified when a machine has been started.
+    started: Notify,
 }
 
 impl<M: Machine + Send + 'static> Host<M>
@@ -79,7 +92,13 @@ where
         topic: CoordinatorTopic,
         machine: impl Fn(TopicPartition, i32) -> M + Send + Sync + 'static,
     ) -> Host<M> {
-        Host { metadata, topic, machine: Box::new(machine), shards: RwLock::new(BTreeMap::new()) }
+        Host {
+            metadata,
+            topic,
+            machine: Box::new(machine),
+            shards: RwLock::new(BTreeMap::new()),
+            started: Notify::new(),
+        }
     }
 
     /// Starts or stops a partition's machine if its leadership has changed. Returns the machine that it has started, if
@@ -104,6 +123,7 @@ where
         let log = Led { metadata: self.metadata.clone(), replica: replica.clone(), topic: self.topic };
         let shard = Arc::new(Shard::new(self.metadata.runtime.clone(), log, epoch, machine));
         shards.insert(partition, shard.clone());
+        self.started.notify_waiters();
         let running = shard.clone();
         self.metadata.runtime.spawn(async move {
             tokio::select! {
@@ -124,6 +144,17 @@ where
     /// The machine of a partition, if it runs here.
     fn shard(&self, partition: i32) -> Option<Arc<Shard<M, Led>>> {
         self.shards.read().get(&partition).cloned()
+    }
+
+    /// Waits until the machine for a key runs here, and has read its log. That may never happen.
+    async fn until_loaded(&self, key: &str) {
+        loop {
+            let started = self.started.notified();
+            match self.shard_for(key) {
+                Some(shard) => return shard.until_loaded().await,
+                None => started.await,
+            }
+        }
     }
 
     /// The machine for a key of its topic, if it runs here.

@@ -23,5 +23,5 @@ pub(crate) use listeners::{OpenListener, OpenListeners, listen};
 pub(crate) use login::no_login;
 pub use peer::{Peer, PeerError};
 pub(crate) use server::{BoundListener, Response, Service, serve};
-pub(crate) use session::RequestContext;
+pub(crate) use session::{RequestContext, Session};
 pub(crate) use versions::api_versions;

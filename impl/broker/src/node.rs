@@ -35,13 +35,6 @@ use crate::sink::TraceSink;
 /// Timeout for the controller to complete a broker's controlled shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(1500);
 
-/// The hooks of a node that a test controls.
-#[derive(Default)]
-pub(crate) struct UnderTest {
-    pub(crate) tap: Option<Arc<dyn Tap>>,
-    pub(crate) quick_restart: bool,
-}
-
 /// A running node.
 pub struct Node {
     id: NodeId,
@@ -64,7 +57,7 @@ impl Node {
             tracing::warn!("this voter has no data directory: if it is restarted, the cluster may lose metadata");
         }
         let (listeners, continuity) = (OpenListeners::of_node(&config).await?, Continuity::of(&config, None));
-        Node::start_on(listeners, config, sink, continuity, UnderTest::default()).await
+        Node::start_on(listeners, config, sink, continuity, None).await
     }
 
     /// Starts a node on open listeners. The future is boxed, or each crate that starts a node would compile the whole
@@ -74,9 +67,9 @@ impl Node {
         config: Config,
         sink: Arc<TraceSink>,
         continuity: Option<Arc<Continuity>>,
-        test: UnderTest,
+        tap: Option<Arc<dyn Tap>>,
     ) -> Step<'static, Result<Node, StartError>> {
-        Box::pin(Node::assemble(listeners, config, sink, continuity, test))
+        Box::pin(Node::assemble(listeners, config, sink, continuity, tap))
     }
 
     async fn assemble(
@@ -84,7 +77,7 @@ impl Node {
         config: Config,
         sink: Arc<TraceSink>,
         continuity: Option<Arc<Continuity>>,
-        test: UnderTest,
+        tap: Option<Arc<dyn Tap>>,
     ) -> Result<Node, StartError> {
         let id = config.node_id;
         let voter = listeners.voter(id);
@@ -112,9 +105,7 @@ impl Node {
         // `start` must be the node's first event, so record it before any part of the node runs.
         sink.record(id, [Event::Start { logs, clean }]);
         let controller = match recovered {
-            Some(recovered) => {
-                Some(ControllerNode::start(runtime(), store.clone(), recovered, test.quick_restart).await?)
-            }
+            Some(recovered) => Some(ControllerNode::start(runtime(), store.clone(), recovered).await?),
             None => None,
         };
         let mut tasks = Vec::new();
@@ -144,7 +135,7 @@ impl Node {
             let api = api.clone();
             tasks.push(task::spawn(async move {
                 crate::metadata::wait_until_accepting(&api.metadata.registration, &mut bound_listeners).await;
-                serve(bound_listeners, api, limits, sink, test.tap).await;
+                serve(bound_listeners, api, limits, sink, tap).await;
             }));
         }
         Ok(Node { id, address, listener, voter, broker, controller, tasks: Mutex::new(tasks), store })

@@ -63,6 +63,15 @@ fn on_both_disks(dir: &tempfile::TempDir) -> impl Iterator<Item = Controlled> {
     disks.into_iter().map(move |disk| Controlled::broker(&[&disk[..], &flags].concat()))
 }
 
+#[test]
+fn a_single_node_without_a_control_address_does_not_wait_for_its_old_session_either() {
+    let dir = tempfile::tempdir().unwrap();
+    let data = dir.path().to_str().unwrap();
+    let flags = ["--listen", "127.0.0.1:0", "--data-dir", data, "-c", "broker.session.timeout.ms=600000"];
+    crate::support::launch_broker(&flags).kill();
+    assert!(crate::support::launch_broker(&flags).ready_line().is_some());
+}
+
 #[tokio::test]
 async fn only_a_power_cut_loses_records_and_only_unflushed_ones() {
     for kafka in on_both_disks(&tempfile::tempdir().unwrap()) {

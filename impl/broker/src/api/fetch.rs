@@ -8,8 +8,7 @@ use bellwether_core::{
     CLUSTER, ClientQuota, ConsumerFetch, QuotaKind, ReadCommitted, ResourceKind, SessionFetch, SessionPartition,
     SessionRequest, SessionTopic,
 };
-use bellwether_env::random;
-use bellwether_env::time::{self, Instant};
+use bellwether_env::{random, time};
 use bellwether_sync::Notifier;
 use bellwether_trace::{NodeId, TopicId};
 use bellwether_wire::messages::FetchRequest;
@@ -17,6 +16,7 @@ use bellwether_wire::messages::fetch_request::FetchPartition as FetchedPartition
 use bellwether_wire::{FetchPartition, FetchReply, FetchTopic, ResponseError, Uuid};
 
 use super::Api;
+use super::fetch_wait::FetchWait;
 use super::lost_epochs::{self, Belief};
 use crate::metadata::Leaders;
 use crate::net::{FetchResponse, RequestContext, Response, fail, topic_of};
@@ -63,22 +63,17 @@ struct Limit {
 /// Fetch.
 pub(super) fn fetch(api: &Arc<Api>, context: RequestContext, request: FetchRequest) -> Response {
     let replica = if context.version >= 15 { request.replica_state.replica_id.0 } else { request.replica_id.0 };
-    let deadline = time::now() + Duration::from_millis(u64::try_from(request.max_wait_ms).unwrap_or(0));
     match replica {
         0.. if context.access.permits(ResourceKind::Cluster, CLUSTER) => {
+            let deadline = time::now() + Duration::from_millis(u64::try_from(request.max_wait_ms).unwrap_or(0));
             replication::follow(&api.replication, context, replica, deadline, request)
         }
-        _ => consume(api, context, replica, deadline, request),
+        _ => consume(api, context, replica, request),
     }
 }
 
-fn consume(
-    api: &Arc<Api>,
-    context: RequestContext,
-    replica: i32,
-    deadline: Instant,
-    request: FetchRequest,
-) -> Response {
+fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, request: FetchRequest) -> Response {
+    let wait = FetchWait::new(api, &context, request.max_wait_ms, request.min_bytes);
     let version = context.version;
     let mut response = FetchResponse::new(context);
     if !(0..=1).contains(&request.isolation_level) && !request.topics.is_empty() {
@@ -164,7 +159,7 @@ fn consume(
         }
     }
     let mut waiting = WaitingConsumer { asked, notifier: Arc::new(Notifier::new()), registered: 0 };
-    if min_bytes == 0 || time::now() >= deadline || waiting.enough(min_bytes, true) {
+    if min_bytes == 0 || wait.is_over() || waiting.enough(min_bytes, true) {
         waiting.remove();
         read(api, &mut response, &session, &waiting.asked, &limit);
         return response.into_response();
@@ -174,12 +169,7 @@ fn consume(
     // A fetch that had to wait finds few records, so `sendfile` is not worth it.
     response.context.takes_regions = false;
     let later = async move {
-        loop {
-            let notified = time::timeout_at(deadline, waiting.notifier.notified()).await;
-            if notified.is_err() || waiting.enough(min_bytes, false) {
-                break;
-            }
-        }
+        while wait.notified(&waiting.notifier).await && !waiting.enough(min_bytes, false) {}
         waiting.remove();
         read(&api, &mut response, &session, &waiting.asked, &limit);
         response.encode()

@@ -1,12 +1,15 @@
 //! FindCoordinator: the leader of the partition that stores a group, a transactional id or a share partition.
 
+use std::time::Duration;
+
 use bellwether_core::Endpoint;
+use bellwether_env::time;
 use bellwether_wire::messages::find_coordinator_response::Coordinator;
 use bellwether_wire::messages::{BrokerId, FindCoordinatorRequest, FindCoordinatorResponse};
 use bellwether_wire::{ResponseError, StrBytes};
 
 use super::Api;
-use crate::host::CoordinatorTopic;
+use crate::host::{self, CoordinatorTopic};
 use crate::metadata::live_endpoint;
 use crate::net::RequestContext;
 
@@ -18,6 +21,8 @@ const SHARE: i8 = 2;
 const KNOWS_SHARE_GROUPS: i16 = 6;
 /// From this version on, a request may have several keys (KIP-699).
 const BATCHED: i16 = 4;
+/// With bellwether.short.waits, the response waits at most this long for a coordinator on this broker to load.
+const LOADING: Duration = Duration::from_millis(500);
 
 /// FindCoordinator. The first request creates the coordinators' topic.
 pub(super) async fn find_coordinator(
@@ -33,6 +38,9 @@ pub(super) async fn find_coordinator(
         && api.metadata.topic_id(topic.name()).is_none()
     {
         topic.create(&api.metadata).await;
+    }
+    if api.runtime.config.short_waits {
+        let _ = time::timeout(LOADING, until_own_coordinators_have_loaded(api, version, request.key_type, keys)).await;
     }
     for key in keys {
         let mut coordinator = Coordinator::default();
@@ -63,6 +71,18 @@ pub(super) async fn find_coordinator(
         }
     }
     response
+}
+
+/// A client that meets a loading coordinator backs off for far longer than an empty log takes to load, and KafkaJS even
+/// restarts its consumer. deviation[broker.short-waits]
+async fn until_own_coordinators_have_loaded(api: &Api, version: i16, key_type: i8, keys: &[StrBytes]) {
+    for key in keys {
+        let Some(topic) = topic_for(version, key_type, key) else { continue };
+        let leader = topic.leader_for(&api.metadata.image.read(), key);
+        if leader == Some(api.runtime.node()) {
+            host::until_loaded(&api.groups, &api.transactions, topic, key).await;
+        }
+    }
 }
 
 /// The message for an error. Kafka has one only for invalid requests.

@@ -35,6 +35,10 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ),
     ("bellwether.racks", "The racks of the nodes in this process, which get them in turn. It overrides broker.rack."),
     ("bellwether.run.id", "The name of this run in its trace."),
+    (
+        "bellwether.short.waits",
+        "Whether empty fetches return early and group members send heartbeats more often. `--embedded` turns it on.",
+    ),
     ("broker.heartbeat.interval.ms", "How often a broker sends a heartbeat to the controller, in milliseconds."),
     ("bellwether.initial.controllers", "The first voters of a new dynamic quorum, as id@host:port:directory."),
     (

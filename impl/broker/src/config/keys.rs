@@ -215,6 +215,7 @@ pub(super) const KEYS: &[Key] = &[
         |c, v| number(v, 0).map(|n| c.answers_max_bytes = n),
         |c| Some(c.answers_max_bytes.to_string()),
     ),
+    key("bellwether.short.waits", |c, v| boolean(v).map(|b| c.short_waits = b), |c| Some(c.short_waits.to_string())),
     key(release::SETTING, release::set, |c| c.given.get(release::SETTING).cloned()),
     key(
         "bellwether.run.id",

@@ -15,6 +15,7 @@ pub(super) const UNLISTED: &[BrokerConfig] = &[
     null("bellwether.initial.scram", Password),
     null("bellwether.jaas.file", Text),
     null("bellwether.kafka.version", Text),
+    row("bellwether.short.waits", Bool, "false"),
     null("bellwether.users", Password),
     row("controller.performance.always.log.threshold.ms", Long(0, i64::MAX), "2000"),
     row("controller.performance.sample.period.ms", Long(100, i64::MAX), "60000"),

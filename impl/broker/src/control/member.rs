@@ -16,7 +16,7 @@ use crate::config::{Config, HostPort, Voter};
 use crate::continuity::Continuity;
 use crate::error::StartError;
 use crate::net::OpenListeners;
-use crate::node::{Node, UnderTest};
+use crate::node::Node;
 use crate::replica::erase_logs;
 use crate::sink::TraceSink;
 
@@ -242,11 +242,11 @@ impl ControlledNode {
         let config = {
             let state = self.state.lock();
             let voters = state.voters.as_ref().unwrap_or(&state.config.voters).clone();
-            Config { voters, ..state.config.clone() }
+            Config { voters, quick_restart: true, ..state.config.clone() }
         };
         let (sink, was_ready) = (self.observer.sink(self.id), Arc::new(AtomicBool::new(false)));
-        let test = UnderTest { tap: Some(self.observer.tap(self.id)), quick_restart: config.broker };
-        let start = Node::start_on(listeners, config, sink.clone(), self.continuity.clone(), test);
+        let tap = Some(self.observer.tap(self.id));
+        let start = Node::start_on(listeners, config, sink.clone(), self.continuity.clone(), tap);
         let is_ready = was_ready.clone();
         let started = process.spawn(async move {
             let node = Arc::new(start.await?);

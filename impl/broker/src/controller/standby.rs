@@ -120,7 +120,7 @@ impl Standby {
         };
         let (mut controller, image) =
             (Controller::new(node.node, config.rules, controller_config), node.image.read().clone());
-        if node.quick_restart {
+        if config.quick_restart && config.broker {
             controller.share_process_with_broker();
         }
         let machine =

@@ -19,7 +19,7 @@ async fn controller() -> Arc<ControllerNode> {
     let runtime = Runtime::new(Config::default(), Arc::new(TraceSink::off()), Clock::start());
     let store = Arc::new(Store::open(&runtime.config).unwrap());
     let recovered = Recovered::open(&runtime.config, &store, Default::default()).unwrap();
-    ControllerNode::start(runtime, store, recovered, false).await.unwrap()
+    ControllerNode::start(runtime, store, recovered).await.unwrap()
 }
 
 /// Sends a request to the controller. `None` if it is closed.

@@ -160,6 +160,14 @@ where
         self.caught_up.notified()
     }
 
+    /// Completes once the machine has read its log.
+    pub(super) async fn until_loaded(&self) {
+        let changed = self.changed();
+        if !self.is_loaded.load(Ordering::Acquire) {
+            changed.await;
+        }
+    }
+
     /// Ends the machine, and responds to all waiting requests.
     pub(crate) fn resign(&self) {
         self.end(&mut self.state.lock());

@@ -10,6 +10,9 @@ use super::{SecurityOptions, Setup, founding};
 use crate::cluster::Cluster;
 use crate::config::{CLUSTER_ID, Config, HostPort, Listener};
 
+/// The heartbeat interval of KIP-848 groups and share groups with bellwether.short.waits.
+const SHORT_HEARTBEAT_MS: i64 = 100;
+
 /// The options of `bellwether broker` that affect the configuration. Each field has the name of its flag.
 #[derive(Clone, Default)]
 pub struct Options {
@@ -63,6 +66,7 @@ impl Options {
         let is_whole = !one_of_several && (self.nodes.is_some() || config.bootstrap_servers.is_empty());
         self.security.apply(&mut config, is_whole)?;
         config.check()?;
+        config.quick_restart = is_whole || config.needs_no_other_node();
         let nodes = (!one_of_several).then(|| self.nodes.unwrap_or(1).into());
         let has_peers = self.nodes.is_none() && founding::names_other_controllers(&config, self.from_env);
         image::check_jvm_options(&config, self.from_env)?;
@@ -91,7 +95,7 @@ impl Options {
 
     /// Applies each source over the previous ones: presets, the mounted file, `--config`, variables, `-c`, other flags.
     fn merge(&self, mounted: Option<&Mounted>) -> anyhow::Result<(Config, Unread)> {
-        let mut config = Config::default();
+        let mut config = Config { short_waits: self.embedded, ..Config::default() };
         if self.test_timeouts {
             config.test_timeouts();
         }
@@ -135,6 +139,9 @@ impl Options {
         }
         if let Some(voters) = &self.voters {
             config.set("controller.quorum.voters", voters)?;
+        }
+        if config.short_waits {
+            shorten_heartbeats(&mut config)?;
         }
         self.set_addresses(&mut config)?;
         config.log_dir = self.data_dir.clone().or(config.log_dir);
@@ -194,6 +201,24 @@ pub fn quicken_coordinators(config: &mut Config) -> anyhow::Result<()> {
     config.set("transaction.state.log.num.partitions", "1")?;
     config.set("group.consumer.min.heartbeat.interval.ms", "10")?;
     Ok(config.set("group.consumer.heartbeat.interval.ms", "100")?)
+}
+
+/// Shortens the heartbeat interval of the groups in which the broker chooses it, because each step of a rebalance waits
+/// for a heartbeat. An interval that is set stays, and so do its limits. Sessions stay as long as they are.
+fn shorten_heartbeats(config: &mut Config) -> anyhow::Result<()> {
+    for kind in ["consumer", "share"] {
+        let [interval, min, max] =
+            ["", "min.", "max."].map(|limit| format!("group.{kind}.{limit}heartbeat.interval.ms"));
+        if config.is_set(&interval) {
+            continue;
+        }
+        let short = SHORT_HEARTBEAT_MS.min(config.number(&max));
+        if !config.is_set(&min) {
+            config.set(&min, &short.to_string())?;
+        }
+        config.set(&interval, &short.max(config.number(&min)).to_string())?;
+    }
+    Ok(())
 }
 
 fn warn_of_dropped(option: &str, name: &str, before: &[Listener], after: &[Listener]) {

@@ -332,7 +332,11 @@ async fn read_requests<S: Service>(
                 request_held.set(taken);
                 response_held.room().await;
                 overlap = Overlap::of(&request);
-                responses.turn(overlap).await;
+                if !responses.may_start(overlap) {
+                    session.holds_up_request.send_replace(!may_wait_for_records(&request.body));
+                    responses.turn(overlap).await;
+                    session.holds_up_request.send_replace(false);
+                }
                 if let Some(until) = session.muted_until() {
                     Box::pin(time::sleep_until(until)).await;
                 }
@@ -391,6 +395,17 @@ async fn read_requests<S: Service>(
             while frames.next_charged(Some(&mut limits.requests.charge())).await?.is_some() {}
             return Ok(());
         }
+    }
+}
+
+/// Whether this is a fetch, other than one that closes its session. Such a request must not end the wait of an earlier
+/// fetch, or two idle consumers on one connection would wake each other without end.
+fn may_wait_for_records(request: &RequestKind) -> bool {
+    const FINAL_EPOCH: i32 = -1;
+    match request {
+        RequestKind::Fetch(fetch) => fetch.session_id == 0 || fetch.session_epoch != FINAL_EPOCH,
+        RequestKind::ShareFetch(fetch) => fetch.share_session_epoch != FINAL_EPOCH,
+        _ => false,
     }
 }
 

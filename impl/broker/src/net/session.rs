@@ -34,6 +34,8 @@ pub(crate) struct Session {
     watcher: Option<Arc<dyn Watcher>>,
     /// A quota holds back the connection's next request until then (KIP-219).
     muted: Mutex<Option<Instant>>,
+    /// Whether a request has arrived that must wait for the response to an earlier one.
+    pub(super) holds_up_request: watch::Sender<bool>,
     /// Dropped with the connection.
     open: watch::Sender<()>,
 }
@@ -55,6 +57,7 @@ impl Session {
             sink,
             watcher,
             muted: Mutex::default(),
+            holds_up_request: watch::Sender::new(false),
             open: watch::Sender::new(()),
         }
     }
@@ -70,6 +73,12 @@ impl Session {
     pub(crate) fn closed(&self) -> impl Future<Output = ()> + Send + use<> {
         let mut open = self.open.subscribe();
         async move { drop(open.changed().await) }
+    }
+
+    /// Completes when a further request on this connection waits for the present one.
+    pub(crate) async fn next_request_is_held_up(&self) {
+        // Cannot fail: the sender lives as long as `self`.
+        let _ = self.holds_up_request.subscribe().wait_for(|is_held_up| *is_held_up).await;
     }
 
     /// Whether a test has made this user's credential expire.

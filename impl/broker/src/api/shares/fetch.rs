@@ -2,11 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use bellwether_core::share::{Acquired, FetchLimit};
 use bellwether_core::{QuotaKind, ShareRefusal};
-use bellwether_env::time::{self, Instant};
 use bellwether_sync::Charge;
 use bellwether_trace::TopicPartition;
 use bellwether_wire::messages::share_fetch_response::{
@@ -18,6 +16,7 @@ use bytes::Bytes;
 
 use super::acknowledge::{Acknowledged, CLOSES, OPENS, sender};
 use super::{Api, partition, told};
+use crate::api::fetch_wait::FetchWait;
 use crate::host::{Queue, ShareFetch, Taken, Wanted};
 use crate::metadata::Leaders;
 use crate::net::{RequestContext, Response};
@@ -30,7 +29,7 @@ const RECORD_LIMIT: i8 = 1;
 type Found = BTreeMap<TopicPartition, Result<Taken, ResponseError>>;
 
 pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &ShareFetchRequest) -> Response {
-    let deadline = time::now() + Duration::from_millis(u64::try_from(request.max_wait_ms).unwrap_or(0));
+    let wait = FetchWait::new(api, &context, request.max_wait_ms, request.min_bytes);
     let entries = || {
         request.topics.iter().flat_map(|t| t.partitions.iter().map(|p| (partition(t.topic_id, p.partition_index), p)))
     };
@@ -40,7 +39,7 @@ pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &Share
         // Delay the error, or the member would retry at once.
         Err(error @ ResponseError::ShareSessionLimitReached) => {
             return Response::later(async move {
-                time::sleep_until(deadline).await;
+                wait.end().await;
                 context.encode(refusal(error))
             });
         }
@@ -69,7 +68,7 @@ pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &Share
     let api = api.clone();
     let later = async move {
         let (found, charge) = match fetch {
-            Some(fetch) => wait(&api, fetch, wanted, deadline).await,
+            Some(fetch) => acquire(&api, fetch, wanted, &wait).await,
             None => (Some(Found::new()), None),
         };
         let outcomes = acknowledged.outcomes().await;
@@ -114,12 +113,18 @@ fn wanted(api: &Api, request: &ShareFetchRequest, burst: i32) -> Wanted {
     Wanted { limit, min_bytes: usize::try_from(request.min_bytes).unwrap_or(0).min(max_bytes), max_bytes }
 }
 
-/// Retries until there is something to return or the deadline has passed. Returns the result, and the memory charge for
+/// Retries until there is something to return or the wait is over. Returns the result, and the memory charge for
 /// its records.
-async fn wait(api: &Api, mut fetch: ShareFetch, wanted: Wanted, deadline: Instant) -> (Option<Found>, Option<Charge>) {
+async fn acquire(
+    api: &Api,
+    mut fetch: ShareFetch,
+    wanted: Wanted,
+    wait: &FetchWait,
+) -> (Option<Found>, Option<Charge>) {
     let mut notifier = None;
+    let mut has_waited = false;
     loop {
-        let is_last = fetch.partitions() == 0 || time::now() >= deadline;
+        let is_last = fetch.partitions() == 0 || has_waited || wait.is_over();
         let mut held = api.response_budget.grant(wanted.max_bytes);
         let min_bytes = if is_last { 0 } else { wanted.min_bytes };
         if fetch.attempt(Wanted { min_bytes, max_bytes: held.bytes(), ..wanted }) || is_last {
@@ -131,7 +136,7 @@ async fn wait(api: &Api, mut fetch: ShareFetch, wanted: Wanted, deadline: Instan
         drop(held);
         // Create the notifier only now: a fetch that finds records at once needs none.
         if let Some(notifier) = notifier.replace(fetch.notifier()) {
-            let _ = time::timeout_at(deadline, notifier.notified()).await;
+            has_waited = !wait.notified(&notifier).await;
         }
     }
 }

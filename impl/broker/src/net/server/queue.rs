@@ -73,14 +73,14 @@ impl ResponseQueue {
         self.0.lock().ended = true;
     }
 
+    pub(super) fn may_start(&self, overlap: Overlap) -> bool {
+        let line = self.0.lock();
+        line.open == 0 || (overlap != Overlap::None && overlap == line.overlap)
+    }
+
     /// Waits until a request may start.
     pub(super) async fn turn(&self, overlap: Overlap) {
-        poll_fn(|_| {
-            let line = self.0.lock();
-            let free = line.open == 0 || (overlap != Overlap::None && overlap == line.overlap);
-            if free { Poll::Ready(()) } else { Poll::Pending }
-        })
-        .await
+        poll_fn(|_| if self.may_start(overlap) { Poll::Ready(()) } else { Poll::Pending }).await
     }
 
     /// Marks a delayed response as ready.
