@@ -28,7 +28,7 @@ use crate::replication::bounds::Bound;
 use crate::replication::{Acks, Noted, Replication};
 
 pub use consumers::{ConsumerRow, ConsumerSetting, Fault, derive_consumers};
-pub use examples::{Example, Series, find_examples};
+pub use examples::{Example, NoExample, Series, find_examples};
 pub use page::{lines, page};
 pub use question::{GuaranteeModel, Question};
 pub use report::Report;

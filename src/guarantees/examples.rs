@@ -1,11 +1,10 @@
 //! `guarantees --example`: prints the examples that the tables cite.
 
-use std::collections::BTreeSet;
 use std::process::ExitCode;
 
 use anyhow::bail;
 use bellwether_check::Format;
-use bellwether_model::guarantees::{Limits, Series, find_examples};
+use bellwether_model::guarantees::{Limits, NoExample, Series, find_examples};
 use serde_json::json;
 
 use crate::report::print;
@@ -20,23 +19,14 @@ pub(super) fn name(text: &str) -> Result<String, &'static str> {
 }
 
 pub(super) fn run(names: &[String], limits: &Limits, format: Format) -> anyhow::Result<ExitCode> {
-    // An example gets its number from those before it, so its whole series must be found again.
-    let needed: BTreeSet<Series> = names.iter().filter_map(|name| Series::of(name)).collect();
-    let mut all = Vec::new();
-    for series in needed {
-        let Some(found) = find_examples(series, limits) else {
+    let examples = match find_examples(names, limits) {
+        Ok(examples) => examples,
+        Err(NoExample::Unknown(name)) => bail!("there is no example {name}; see `bellwether spec guarantees.md`"),
+        Err(NoExample::Stopped) => {
             eprintln!("a search was stopped before all examples were found: raise --max-seconds or --max-memory");
             return Ok(ExitCode::from(3));
-        };
-        all.extend(found);
-    }
-    let mut examples = Vec::new();
-    for name in names {
-        let Some(example) = all.iter().find(|example| example.name == *name) else {
-            bail!("there is no example {name}; see `bellwether spec guarantees.md`");
-        };
-        examples.push(example);
-    }
+        }
+    };
     let text = match format {
         Format::Human => examples.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"),
         Format::Json => format!("{}\n", json!({"command": "guarantees", "ok": true, "examples": examples})),

@@ -47,7 +47,10 @@ fn commands_of(part: &str, models: &[&str]) -> Vec<String> {
         "traces" => vec![coordinators],
         "mutants" => vec![build, &mutants],
         "scopes" => [build].into_iter().chain(scopes.iter().map(String::as_str)).collect(),
-        "guarantees" => vec!["cargo run -- guarantees --write specs/guarantees.md"],
+        "guarantees" => vec![
+            "cargo test -p bellwether -p bellwether-model --lib the_recorded_answers_of_each_example",
+            "cargo run -- guarantees --write specs/guarantees.md",
+        ],
         "examples" => vec!["cargo test --test traceability -- --ignored no_further_example"],
         _ => vec!["cargo test --test traceability -- the_pages_say the_pictures_are"],
     };

@@ -6,7 +6,8 @@ use std::fmt;
 use serde::Serialize;
 
 use super::{
-    ConsumerSetting, Limits, Question, Setting, Witness, answer, consumers, derive_consumers, markdown, transactions,
+    ConsumerSetting, Finished, Limits, Question, Setting, Witness, answer, consumers, derive_consumers, markdown,
+    transactions,
 };
 use crate::bound;
 
@@ -103,37 +104,98 @@ impl Examples {
     }
 }
 
-/// Searches for all examples of a series. `None` if a search was stopped, because a missing
-/// example would shift the numbers of the later ones.
-pub fn find_examples(series: Series, limits: &Limits) -> Option<Vec<Example>> {
-    let examples = match series {
-        Series::Replication => of_replication(limits),
-        Series::Groups => {
-            let rows = derive_consumers(&ConsumerSetting::all(), limits, None);
-            rows.iter().all(|row| row.complete).then(|| consumers::examples(&rows))
-        }
-        Series::Transactions => {
-            let rows = transactions::derive(limits, None);
-            rows.iter().all(|row| row.complete).then(|| transactions::examples(&rows))
-        }
-    };
-    examples.map(|examples| examples.0)
+/// For each example of replication, its name and the answers that it supports, by their place in [`open_questions`].
+/// An example gets its number from those before it, so without this record all of them would have to be found again.
+const ANSWERS_OF_REPLICATION: &str = include_str!("examples.txt");
+
+/// Why [`find_examples`] has no result.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum NoExample {
+    /// The tables cite no example of this name.
+    Unknown(String),
+    /// A limit has stopped a search.
+    Stopped,
 }
 
-/// Skips the guaranteed answers: they have no example, and their searches take most of the table's time.
-fn of_replication(limits: &Limits) -> Option<Examples> {
-    let mut finished = Vec::new();
-    let mut answers = Vec::new();
-    for setting in Setting::all() {
-        for question in Question::ALL.into_iter().filter(|q| setting.is_listed(*q) && !setting.guaranteed(*q)) {
-            let found = answer(&setting, question, limits, &mut finished, None);
-            // Only the search that found the witness may have ended early.
-            let mut without_witness = found.explored.iter().rev().skip(usize::from(found.witness.is_some()));
-            if without_witness.any(|search| !search.exhausted) {
-                return None;
-            }
-            answers.extend(found.witness.map(|witness| (setting.label(question), witness)));
+/// Searches the models for the examples with these names.
+pub fn find_examples(names: &[String], limits: &Limits) -> Result<Vec<Example>, NoExample> {
+    let (mut finished, mut by_series) = (Vec::new(), BTreeMap::new());
+    let find = |name: &String| {
+        let unknown = || NoExample::Unknown(name.clone());
+        let series = Series::of(name).ok_or_else(unknown)?;
+        // The searches of the other models are small, so each series is found as a whole.
+        let all = match series {
+            Series::Replication => return of_replication(name, limits, &mut finished),
+            Series::Groups => by_series.entry(series).or_insert_with(|| {
+                let rows = derive_consumers(&ConsumerSetting::all(), limits, None);
+                rows.iter().all(|row| row.complete).then(|| consumers::examples(&rows))
+            }),
+            Series::Transactions => by_series.entry(series).or_insert_with(|| {
+                let rows = transactions::derive(limits, None);
+                rows.iter().all(|row| row.complete).then(|| transactions::examples(&rows))
+            }),
+        };
+        let Examples(all) = all.as_ref().ok_or(NoExample::Stopped)?;
+        all.iter().find(|example| example.name == *name).cloned().ok_or_else(unknown)
+    };
+    names.iter().map(find).collect()
+}
+
+/// The questions about replication that the page lists, and whose answer Kafka does not guarantee.
+fn open_questions() -> Vec<(Setting, Question)> {
+    let all = Setting::all().into_iter().flat_map(|setting| Question::ALL.map(|question| (setting, question)));
+    all.filter(|(setting, question)| setting.is_listed(*question) && !setting.guaranteed(*question)).collect()
+}
+
+/// Repeats the search for the first answer that the example supports.
+fn of_replication(name: &str, limits: &Limits, finished: &mut Vec<Finished>) -> Result<Example, NoExample> {
+    let unknown = || NoExample::Unknown(name.to_owned());
+    let mut records = ANSWERS_OF_REPLICATION.lines().filter_map(|line| line.split_once(' '));
+    let (_, places) = records.find(|(recorded, _)| *recorded == name).ok_or_else(unknown)?;
+    let questions = open_questions();
+    let supported = Vec::from_iter(places.split(' ').filter_map(|place| questions.get(place.parse::<usize>().ok()?)));
+    let (setting, question) = supported.first().ok_or_else(unknown)?;
+    let found = answer(setting, *question, limits, finished, None);
+    // Only the search that found the witness may have ended early. Otherwise it could be the witness of another example.
+    let is_first = found.explored.iter().rev().skip(1).all(|search| search.exhausted);
+    let witness = found.witness.filter(|_| is_first).ok_or(NoExample::Stopped)?;
+    let mut shows = Vec::new();
+    for label in supported.iter().map(|(setting, question)| setting.label(*question)) {
+        if !shows.contains(&label) {
+            shows.push(label);
         }
     }
-    Some(Examples::new(Series::Replication, answers))
+    Ok(Example { name: name.to_owned(), shows, witness })
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    /// With BELLWETHER_REWRITE=1, writes the file instead.
+    #[test]
+    fn the_recorded_answers_of_each_example_are_current() {
+        let (limits, mut finished) = (Limits { threads: 2, max_memory: u64::MAX, max_time: Duration::MAX }, Vec::new());
+        let mut answers = Vec::new();
+        for (place, (setting, question)) in open_questions().into_iter().enumerate() {
+            let witness = answer(&setting, question, &limits, &mut finished, None).witness;
+            answers.extend(witness.map(|witness| (place, setting.label(question), witness)));
+        }
+        let labelled = answers.iter().map(|(_, label, witness)| (label.clone(), witness.clone()));
+        let Examples(all) = Examples::new(Series::Replication, labelled);
+        let record = |example: &Example| {
+            let own = answers.iter().filter(|(.., witness)| witness.steps == example.witness.steps);
+            format!("{} {}\n", example.name, Vec::from_iter(own.map(|(place, ..)| place.to_string())).join(" "))
+        };
+        let text = String::from_iter(all.iter().map(record));
+        if std::env::var_os("BELLWETHER_REWRITE").is_some() {
+            return std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/src/guarantees/examples.txt"), text).unwrap();
+        }
+        assert_eq!(text, ANSWERS_OF_REPLICATION, "run `cargo xtask record guarantees`");
+        for example in all {
+            assert_eq!(of_replication(&example.name, &limits, &mut finished), Ok(example));
+        }
+    }
 }

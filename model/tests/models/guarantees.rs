@@ -5,8 +5,7 @@ use std::time::Duration;
 use bellwether_model::engine::{Options, explore};
 use bellwether_model::guarantees::transactions::{self, Fault, Isolation, OffsetCommit};
 use bellwether_model::guarantees::{
-    Election, GuaranteeModel, Limits, Question, Report, Series, Setting, Table, answer_of, derive, find_examples, page,
-    split,
+    Election, GuaranteeModel, Limits, Question, Report, Setting, Table, answer_of, derive, find_examples, page, split,
 };
 use bellwether_model::replication::bounds::NOTHING;
 use bellwether_model::replication::{Acks, Bound, Noted};
@@ -211,7 +210,8 @@ mod deep {
     #[ignore = "slow: explores millions of states"]
     fn the_page_matches_the_witnesses_and_words_of_the_model() {
         let table = table(&failing());
-        let examples = find_examples(Series::Replication, &LIMITS).unwrap();
+        let cited = (1..).map(|number| format!("R{number}")).take_while(|name| TABLES.contains(&format!("({name})")));
+        let examples = find_examples(&Vec::from_iter(cited), &LIMITS).unwrap();
         assert!(table.rows.len() > 24 && table.ok);
         for row in &table.rows {
             let witness = row.witness.as_ref().unwrap();
