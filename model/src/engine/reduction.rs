@@ -76,7 +76,7 @@ pub(super) fn explore<M: Explore + Sync>(
     let found: u64 = ends.found.iter().enumerate().map(|(nth, path)| u64::from(path.is_some()) << nth).sum();
     let has_stopped = found & options.stop_at != 0;
     // Only the full search can tell which state is the first that does not recover.
-    if ends.unhealed.is_some() || ends.deadlock.is_some() || has_stopped && options.convergence {
+    if ends.unhealed.is_some() || ends.deadlock.is_some() {
         return Err(confirming);
     }
     if found == 0 {
@@ -85,8 +85,12 @@ pub(super) fn explore<M: Explore + Sync>(
     if !reduction.has_leaps() {
         return Ok(Outcome { discoveries: ends.discoveries(model).ok_or(confirming)?, ..all });
     }
-    let options = &Options { convergence: false, ..confirming };
-    let (paths, ends) = run(&graph(Pace::Steps), options, (!has_stopped).then_some(found), progress);
+    let for_paths = Options { convergence: false, ..confirming };
+    let (paths, ends) = run(&graph(Pace::Steps), &for_paths, (!has_stopped).then_some(found), progress);
+    // The model lacks what stopped the first search. So neither search has checked that every state recovers.
+    if has_stopped && paths.complete() && options.convergence {
+        return Err(confirming);
+    }
     let discoveries = ends.discoveries(model).ok_or(confirming)?;
     let peak_bytes = all.peak_bytes.max(paths.peak_bytes);
     let cut = all.cut.or(paths.cut.filter(|cut| *cut != Cut::Found));
