@@ -99,6 +99,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let settings = if asked(replication::NAME) { Setting::all() } else { Vec::new() };
     let consumers = if asked(groups::NAME) { ConsumerSetting::all() } else { Vec::new() };
     let bar = progress_bar(args.format == Format::Human);
+    crate::report::announce(&bar, args.format, "Deriving the tables of guarantees from the models.");
     let on_row = |nth: usize, s: &Setting| {
         bar.set_prefix(format!("row {} of {}: {s}", nth + 1, settings.len()));
     };

@@ -68,6 +68,8 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let names = args.solver.map_or(vec![SolverName::Z3, SolverName::Cvc5], |name| vec![name]);
     let solver = names.iter().find_map(|name| Solver::find(*name, args.seed, Duration::from_secs(args.max_seconds)));
     let bar = progress_bar(args.format == Format::Human);
+    let plan = format!("Proving {}.", counted(selection.theorems.len(), "theorem"));
+    crate::report::announce(&bar, args.format, &plan);
     let count = |what: &str, all: usize| {
         bar.inc(1);
         bar.set_message(format!("{} of {all} {what}", bar.position()));

@@ -9,7 +9,7 @@ use std::io::IsTerminal as _;
 use bellwether_check::Format;
 pub(crate) use bellwether_check::options::shard;
 pub(crate) use bellwether_check::report::{
-    check_writable, counted, counterexample, diagram, exit_code, itf, listed, page, print, save, thousands,
+    announce, check_writable, counted, counterexample, diagram, exit_code, itf, listed, page, print, save, thousands,
 };
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 

@@ -18,7 +18,7 @@ use bellwether_control::sweep::{Expectation, Options, Schedule};
 use bellwether_control::{NewTopic, serve_job};
 use bellwether_process::{CAN_PAUSE, Interrupts};
 
-use crate::report::{check_writable, progress_bar, shard};
+use crate::report::{announce, check_writable, progress_bar, shard};
 use crate::{broker, serve};
 
 /// Find the fault that breaks your application.
@@ -238,7 +238,7 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     serve::run_on_this_thread(async {
         let (setup, stop) = (args.setup()?, until_signal()?);
         let bar = progress_bar(args.format, 1);
-        tokio::spawn(progress::print_lines(bar.clone()));
+        announce(&bar, args.format, "Running the test without faults, and then again with each fault.");
         let report = runner::sweep(setup, args.options(), stop, |step| progress::update(&bar, step)).await;
         bar.finish_and_clear();
         publish::publish(&args, &report?, began.elapsed())

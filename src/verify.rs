@@ -53,6 +53,8 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let program = std::env::current_exe().context("cannot find the path of this program")?;
     let options = Options { program, arguments: args.broker_arguments(), keep: args.keep };
     let bar = progress_bar(args.format == Format::Human);
+    let plan = "Searching the models, then killing nodes of a real cluster, and checking its traces.";
+    crate::report::announce(&bar, args.format, plan);
     let report = verify::run(options, signalled(), |what| {
         bar.set_message(what.to_owned());
         bar.tick();

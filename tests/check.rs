@@ -454,6 +454,14 @@ fn kafka_violates_what_bellwethers_protocol_guarantees() {
 }
 
 #[test]
+fn in_a_pipe_a_scope_says_what_it_will_do_and_names_its_first_violation_at_once() {
+    let stderr = String::from_utf8(check(&["shares", "--as", "kafka-4.4"]).stderr).unwrap();
+    let [plan, violation] = Vec::from_iter(stderr.lines())[..] else { panic!("{stderr}") };
+    assert_eq!(plan, "Searching shares in each configuration of the scope.");
+    assert!(violation.starts_with("The invariant share.") && violation.contains(" is violated."), "{violation}");
+}
+
+#[test]
 fn a_counterexample_is_written_as_a_page_and_for_quint() {
     let dir = tempfile::tempdir().unwrap();
     let [page, itf] = ["page.html", "trace.itf.json"].map(|name| dir.path().join(name).to_str().unwrap().to_owned());

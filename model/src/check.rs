@@ -50,7 +50,7 @@ use std::collections::BTreeMap;
 use bellwether_trace::{IntoMap as _, Invariant, Kind};
 
 use crate::checked::{Checked, for_model};
-use crate::engine::Progress;
+use crate::counterexample::Counterexample;
 use crate::keys;
 use crate::rules::Rules;
 use search::Searcher;
@@ -63,8 +63,25 @@ pub use report::{LevelReport, ModelReport, MutantReport, PropertyReport, Propert
 pub use request::{Engine, Mutants, Request};
 pub use selection::{MODELS, has_rule};
 
+/// What [`run`] reports while it works.
+pub enum Update<'a> {
+    /// A search has come this far.
+    Searching {
+        /// The depth that it is at.
+        depth: u32,
+        /// The states that it has seen.
+        states: u64,
+        /// The states at this depth.
+        frontier: u64,
+    },
+    /// A bound has this counterexample to a guarantee.
+    Violated(&'a Counterexample),
+}
+
 /// Runs a request. An error means that the request is invalid.
-pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, String> {
+pub fn run(request: &Request, on_update: Option<&(dyn Fn(Update<'_>) + Sync)>) -> Result<Report, String> {
+    let on_update = on_update.unwrap_or(&|_| {});
+    let progress = |depth, states, frontier| on_update(Update::Searching { depth, states, frontier });
     let request = &request.translated()?;
     if let Some(invariant) = request.breaks
         && invariant.kind() == Kind::Convergence
@@ -72,10 +89,10 @@ pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, 
     {
         return Err(format!("Stateright's checker cannot check {invariant}: leave out --engine"));
     }
-    let mut searcher = Searcher::new(request, progress);
+    let mut searcher = Searcher::new(request, Some(&progress));
     let mut models = Vec::new();
     for model in selection::asked_models(request)? {
-        models.extend(for_model!(model, request.protocol, check_model(&mut searcher))?);
+        models.extend(for_model!(model, request.protocol, check_model(&mut searcher, on_update))?);
     }
 
     let is_scope = request.bound.is_empty() && request.mutants == Mutants::None && request.changes.is_empty();
@@ -91,7 +108,10 @@ pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, 
 }
 
 /// A report for each bound of the model, or one report for all its mutants.
-fn check_model<M: Checked>(searcher: &mut Searcher<'_>) -> Result<Vec<ModelReport>, String> {
+fn check_model<M: Checked>(
+    searcher: &mut Searcher<'_>,
+    on_update: &dyn Fn(Update<'_>),
+) -> Result<Vec<ModelReport>, String> {
     let request = searcher.request;
     let custom = M::custom(&request.bound)?;
     if request.mutants != Mutants::None {
@@ -101,7 +121,14 @@ fn check_model<M: Checked>(searcher: &mut Searcher<'_>) -> Result<Vec<ModelRepor
     if custom.is_none() && request.uses_reduction() && searcher.rules == Rules::ALL {
         bounds.extend(larger::bounds::<M>(request.scope)?);
     }
-    Ok(bounds.into_iter().map(|bound| searcher.check_bound::<M>(bound)).collect())
+    let check = |bound| {
+        let known = searcher.counterexamples.len();
+        let report = searcher.check_bound::<M>(bound);
+        let violations = searcher.counterexamples[known..].iter().filter(|example| example.guaranteed);
+        violations.for_each(|example| on_update(Update::Violated(example)));
+        report
+    };
+    Ok(bounds.into_iter().map(check).collect())
 }
 
 /// Each `sometimes` property needs a witness in some bound of a scope. Otherwise the invariants might hold only because

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 
 use super::{Args, pages, report, simulated};
 use crate::report::junit::{Case, CaseResult, junit};
-use crate::report::progress_bar;
+use crate::report::{announce, counted, progress_bar};
 
 pub(super) fn run(args: &Args, mutant: &str, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
     let rules: Vec<Rule> = match mutant {
@@ -23,6 +23,7 @@ pub(super) fn run(args: &Args, mutant: &str, stop: &AtomicBool) -> anyhow::Resul
     };
     let options = simulated::options(args)?;
     let (begun, bar) = (Instant::now(), progress_bar(args.format, rules.len()));
+    announce(&bar, args.format, &format!("Looking for simulations that catch {}.", counted(rules.len(), "mutant")));
     let mut results = Vec::new();
     for rule in &rules {
         let result = search(&options, *rule, rules.len() == 1, stop).with_context(|| simulated::out_flag(args))?;

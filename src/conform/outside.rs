@@ -107,6 +107,7 @@ impl Run {
         let expected = file.map(|path| expected::read(path, &ids(&checks))).transpose()?;
         args.run.write_expected_failures.iter().try_for_each(|path| check_writable(path))?;
         let bar = progress_bar(args.format == Format::Human);
+        crate::report::announce(&bar, args.format, "Checking a real cluster from outside, as its clients see it.");
         bar.enable_steady_tick(Duration::from_millis(200));
         Ok(Run { options, bar, expected: expected.unwrap_or_default(), began: Instant::now() })
     }

@@ -7,7 +7,7 @@ use anyhow::Context as _;
 use bellwether_sim::conform::{self, Options, Part, Workload};
 
 use super::{Args, pages, report};
-use crate::report::{progress_bar, shard};
+use crate::report::{announce, counted, listed, progress_bar, shard};
 
 #[derive(clap::Args, Debug)]
 #[command(next_help_heading = "Simulations")]
@@ -121,6 +121,12 @@ pub(super) fn run(args: &Args, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
     let options = options(args)?;
     anyhow::ensure!(options.only_numbers.is_empty() || options.seed.is_some(), "--only with numbers needs --seed");
     let bar = progress_bar(args.format, options.count());
+    let parts = listed(&Vec::from_iter(options.parts().iter().map(|part| part.name().to_owned())));
+    announce(
+        &bar,
+        args.format,
+        &format!("Checking simulated clusters in {}: {parts}.", counted(options.count(), "run")),
+    );
     let report = conform::run(&options, stop, || bar.inc(1));
     bar.finish_and_clear();
     let report = report.with_context(|| out_flag(args))?;

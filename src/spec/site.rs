@@ -35,7 +35,7 @@ pub(super) fn write(directory: &Path, shows_progress: bool) -> anyhow::Result<us
 fn mutants(mutants: Mutants, shows_progress: bool) -> anyhow::Result<Additions> {
     let request = Request { mutants, ..Request::default() };
     let bar = progress_bar(shows_progress).with_message("exploring the mutants");
-    let found = check::run(&request, Some(&|_, _, _| bar.tick())).map_err(|why| anyhow!(why))?;
+    let found = check::run(&request, Some(&|_| bar.tick())).map_err(|why| anyhow!(why))?;
     bar.finish_and_clear();
     let mut additions = Additions::new();
     for mutant in found.models.iter().flat_map(|model| &model.mutants) {

@@ -87,8 +87,10 @@ pub fn run(
 fn check_models(progress: &(impl Fn(&str) + Sync)) -> anyhow::Result<check::Report> {
     progress("exploring the model");
     let request = check::Request { finds_harms: false, max_time: EXPLORATION, ..check::Request::default() };
-    let tick = |depth: u32, states: u64, _frontier: u64| {
-        progress(&format!("exploring the model: {states} states, depth {depth}"))
+    let tick = |update: check::Update<'_>| {
+        if let check::Update::Searching { depth, states, .. } = update {
+            progress(&format!("exploring the model: {states} states, depth {depth}"));
+        }
     };
     check::run(&request, Some(&tick)).map_err(anyhow::Error::msg)
 }

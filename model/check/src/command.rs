@@ -22,11 +22,13 @@ mod survey;
 mod text;
 mod violations;
 
+use std::io::Write as _;
 use std::process::ExitCode;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use anyhow::Error;
-use bellwether_model::check::{self, Engine, Report, Request};
+use bellwether_model::check::{self, Engine, Mutants, Report, Request, Update};
 use bellwether_model::counterexample::reduced_searches;
 use bellwether_model::keys::keys;
 use serde_json::json;
@@ -36,7 +38,7 @@ use self::drawn::Plan;
 use self::json::Method;
 use self::summary::Summary;
 use crate::Format;
-use crate::report::{check_writable, print, progress_bar};
+use crate::report::{announce, check_writable, print, progress_bar};
 
 /// Runs the exploration and prints the report.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
@@ -59,6 +61,9 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         bar.set_message(format!("{states} states, depth {depth}, {frontier} at this depth"));
         bar.tick();
     };
+    if let Some(work) = long_work(&request, plan.as_ref()) {
+        announce(&bar, args.format, &work);
+    }
     if args.liveness {
         let models = check::liveness::liveness(&request, args.scope.is_some(), Some(&tick));
         bar.finish_and_clear();
@@ -84,10 +89,38 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
             Ok(exit_code(&report, is_decided))
         }
         None => {
-            let report = check::run(&request, Some(&tick)).map_err(Error::msg)?;
+            // The report on a single bound follows at once.
+            let awaits_violation = AtomicBool::new(args.format == Format::Human && request.bound.is_empty());
+            let on_update = |update: Update<'_>| match update {
+                Update::Searching { depth, states, frontier } => tick(depth, states, frontier),
+                Update::Violated(example) if awaits_violation.swap(false, Ordering::Relaxed) => {
+                    let line =
+                        format!("{}. Its steps follow when all configurations are searched.", summary::title(example));
+                    let _ = bar.suspend(|| writeln!(std::io::stderr(), "{line}"));
+                }
+                Update::Violated(_) => {}
+            };
+            let report = check::run(&request, Some(&on_update)).map_err(Error::msg)?;
             bar.finish_and_clear();
             report_searches(report, &request, start.elapsed(), &args)
         }
+    }
+}
+
+/// What a request will do, unless it searches a single bound or will be refused.
+fn long_work(request: &Request, plan: Option<&Plan>) -> Option<String> {
+    if request.models.iter().any(|model| !check::MODELS.contains(&model.as_str())) {
+        return None;
+    }
+    let models = if request.models.is_empty() { "the models".to_owned() } else { request.models.join(", ") };
+    match plan {
+        Some(Plan::Survey(_)) => Some(format!("Searching {models} in the configurations of a survey.")),
+        Some(Plan::Simulation(_)) => Some(format!("Following random paths through {models}.")),
+        None if request.mutants == Mutants::All => Some(format!("Searching {models} without each rule in turn.")),
+        None if request.bound.is_empty() && request.mutants == Mutants::None => {
+            Some(format!("Searching {models} in each configuration of the scope."))
+        }
+        None => None,
     }
 }
 

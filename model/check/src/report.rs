@@ -9,5 +9,5 @@ mod terminal;
 mod words;
 
 pub use files::{check_writable, save};
-pub use terminal::{exit_code, print, progress_bar};
+pub use terminal::{announce, exit_code, print, progress_bar};
 pub use words::{counted, listed, thousands};

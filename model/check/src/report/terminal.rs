@@ -1,9 +1,15 @@
-//! What a command writes to the terminal: its output, its error, and a spinner.
+//! What a command writes to the terminal: its output, its error, and its progress.
 
 use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
+use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+
+use crate::Format;
+
+/// Where no progress bar can be seen, long work writes a line this often.
+const LINE_EVERY: Duration = Duration::from_secs(60);
 
 /// The exit code of a command. If the command has failed, prints its error.
 pub fn exit_code(outcome: anyhow::Result<ExitCode>) -> ExitCode {
@@ -31,4 +37,31 @@ pub fn progress_bar(human: bool) -> ProgressBar {
         bar.set_style(style);
     }
     bar
+}
+
+/// Stands in for a bar that is hidden, as in a pipe or the log of a CI job. Says at once what the command will do,
+/// unless its output is JSON. Then writes the bar's state once a minute, until the bar is finished.
+pub fn announce(bar: &ProgressBar, format: Format, plan: &str) {
+    if !bar.is_hidden() {
+        return;
+    }
+    if format == Format::Human {
+        let _ = writeln!(std::io::stderr(), "{plan}");
+    }
+    let bar = bar.downgrade();
+    // One step of the work may take minutes, so the lines have their own thread. Without one, they are left out.
+    let _ = std::thread::Builder::new().spawn(move || {
+        loop {
+            std::thread::sleep(LINE_EVERY);
+            let Some(bar) = bar.upgrade().filter(|bar| !bar.is_finished()) else { return };
+            let _ = writeln!(std::io::stderr(), "{}", state_of(&bar));
+        }
+    });
+}
+
+fn state_of(bar: &ProgressBar) -> String {
+    let mut line = format!("still running after {} s", bar.elapsed().as_secs());
+    line.extend(bar.length().map(|all| format!(", {} of {all} done", bar.position())));
+    line.extend(Some(bar.message()).filter(|message| !message.is_empty()).map(|message| format!(": {message}")));
+    line
 }
