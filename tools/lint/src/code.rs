@@ -211,6 +211,15 @@ pub(crate) enum Among {
 
 type Search = (String, Language, Among);
 
+/// What a name is expected to declare.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum Declared {
+    Function { arguments: usize },
+    Global,
+}
+
+type SoleDeclarations = HashMap<(String, Language, Declared), Option<(usize, usize)>>;
+
 /// The source code of a repository, without tests, examples and vendored code.
 pub(crate) struct Code<'a> {
     sources: Vec<Source<'a>>,
@@ -218,6 +227,8 @@ pub(crate) struct Code<'a> {
     pub(crate) failures: Vec<(Place, io::ErrorKind)>,
     /// The positions of the sources that have a word.
     searches: RefCell<HashMap<Search, Rc<[usize]>>>,
+    /// For each name that was sought in the whole repository, the id of its token if just one file declares it.
+    pub(crate) sole_declarations: RefCell<SoleDeclarations>,
     /// How many more bytes may be searched.
     bytes: Budget,
     /// How many more moves between tokens may be made to follow a setting.
@@ -246,7 +257,7 @@ impl<'a> Code<'a> {
             bytes += buffer.len();
         }
         let bytes = Budget::of(bytes.saturating_mul(MAX_PASSES).saturating_add(FREE_BYTES));
-        Code { sources, failures, searches: RefCell::default(), bytes, moves }
+        Code { sources, failures, searches: RefCell::default(), sole_declarations: RefCell::default(), bytes, moves }
     }
 
     pub(crate) fn has(&self, language: Language) -> bool {

@@ -4,7 +4,7 @@
 use std::path::Path;
 
 use super::Flow;
-use crate::code::{Among, File, Function, Language, Source, Token};
+use crate::code::{Among, Declared, File, Function, Language, Source, Token};
 use crate::readers::code::keys::{holds_settings, is_of_library, libraries_in};
 
 /// A name that more files have is looked up only where the imports point, and in the files that use a library.
@@ -20,7 +20,9 @@ impl<'a> Flow<'a> {
         // Without brackets, only a property of the object itself is called.
         let is_called = name.next().is("(") || name.is_own_member();
         let declared = |word: Token<'a>| declared_at(word).filter(fits);
-        let mut all = if is_called { self.declarations(name, &|word| declared(word).is_some()) } else { Vec::new() };
+        let kind = Declared::Function { arguments: count };
+        let mut all =
+            if is_called { self.declarations(name, kind, &|word| declared(word).is_some()) } else { Vec::new() };
         let is_distinct = holds_settings(name.text()) || self.key.is_named_in(name.text());
         if let Some(class) = all.first().and_then(|method| method.class()).filter(|_| is_distinct) {
             all.extend(self.in_subclasses(name, class));
@@ -48,10 +50,19 @@ impl<'a> Flow<'a> {
         let is_static = |word: Token<'_>| {
             word.imported().is_some() || word.text().starts_with(char::is_uppercase) && word.qualifier().is_none()
         };
-        if name.qualifier().is_none_or(is_static) { self.declarations(name, &is_global) } else { Vec::new() }
+        if name.qualifier().is_none_or(is_static) {
+            self.declarations(name, Declared::Global, &is_global)
+        } else {
+            Vec::new()
+        }
     }
 
-    fn declarations(&mut self, name: Token<'a>, declares: &dyn Fn(Token<'a>) -> bool) -> Vec<Token<'a>> {
+    fn declarations(
+        &mut self,
+        name: Token<'a>,
+        kind: Declared,
+        declares: &dyn Fn(Token<'a>) -> bool,
+    ) -> Vec<Token<'a>> {
         let (imported, qualifier) = (name.imported(), name.qualifier().filter(|_| !name.is_own_member()));
         let mut parts =
             imported.iter().flat_map(|path| path.rsplit(['.', '/'])).filter(|part| !["js", "ts", ""].contains(part));
@@ -80,14 +91,25 @@ impl<'a> Flow<'a> {
                 .flat_map(&mut within)
                 .collect()
         };
-        let mut found = search(&|source| is_pointed_at(source.path, name, module));
-        if found.is_empty() && (is_distinct || qualifier.is_none() && imported.is_some()) {
-            let uses_library = |source: &Source<'_>| source.parsed().is_some_and(|file| !libraries_in(file).is_empty());
-            found = Some(search(&|source| is_rare || uses_library(source)))
-                .filter(|all| all.len() == 1)
-                .unwrap_or_default();
+        let found = search(&|source| is_pointed_at(source.path, name, module));
+        let may_be_anywhere = is_distinct || qualifier.is_none() && imported.is_some();
+        if !found.is_empty() || !may_be_anywhere {
+            return nearest(found, name);
         }
-        nearest(found, name)
+        // This search covers the whole repository, so repeating it for each client would take quadratic time.
+        let question = (word.to_owned(), name.language().family(), kind);
+        if let Some(known) = code.sole_declarations.borrow().get(&question) {
+            return Vec::from_iter(known.and_then(|(file, at)| Some(code.all()[file].file()?.token(at))));
+        }
+        let uses_library = |source: &Source<'_>| source.parsed().is_some_and(|file| !libraries_in(file).is_empty());
+        let sole = match search(&|source| is_rare || uses_library(source))[..] {
+            [sole] => Some(sole),
+            _ => None,
+        };
+        if !self.has_given_up() {
+            code.sole_declarations.borrow_mut().insert(question, sole.map(|token| token.id()));
+        }
+        Vec::from_iter(sole)
     }
 
     /// The opening bracket of each call. `None` if it is not clear which calls there are.
