@@ -411,6 +411,9 @@ pub(crate) const CLUSTER_ID: &str = "bellwether.cluster.id";
 /// The data directory on a disk in memory.
 pub(crate) const IN_MEMORY: &str = "/memory";
 
+/// The heartbeat interval of KIP-848 groups and share groups with bellwether.short.waits.
+pub(crate) const SHORT_HEARTBEAT_MS: i64 = 100;
+
 /// How long a new group waits for further members in Kafka.
 const REBALANCE_DELAY: &str = "group.initial.rebalance.delay.ms";
 

@@ -103,7 +103,7 @@ fn without_the_setting_a_fetch_waits_as_long_as_it_asks() {
 
 #[test]
 fn heartbeats_are_frequent_unless_the_users_settings_say_otherwise() {
-    assert_eq!(heartbeat_intervals(&embedded("")), [100, 100]);
+    assert_eq!(heartbeat_intervals(&embedded("")), [100, 20]);
     let own = "-c group.consumer.heartbeat.interval.ms=6000 -c group.share.min.heartbeat.interval.ms=2000";
     assert_eq!(heartbeat_intervals(&embedded(own)), [6000, 2000]);
 }

@@ -9,12 +9,15 @@ use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 
 use super::visible::Visible;
 use super::{CoordinatorTopic, Host, Reply};
-use crate::config::Config;
 use crate::config::release::Release;
+use crate::config::{Config, SHORT_HEARTBEAT_MS};
 use crate::metadata::Metadata;
 use crate::replica::Replica;
 use bellwether_core::StepContext;
 use bellwether_wire::messages::ConsumerGroupHeartbeatRequest;
+
+/// About how long it takes to initialise a share group's partitions on an idle cluster.
+const INITIALIZING_MS: i32 = 20;
 
 pub(crate) struct Groups {
     pub(super) host: Host<GroupCoordinator>,
@@ -116,6 +119,9 @@ fn config_of(config: &Config) -> GroupConfig {
     let time = |name: &str| u64::try_from(number(name)).unwrap_or(0);
     let small = |name: &str| i32::try_from(number(name)).unwrap_or(i32::MAX);
     let size = |name: &str| usize::try_from(number(name)).unwrap_or(0);
+    let share_interval = small("group.share.heartbeat.interval.ms");
+    // A user who has set a longer interval gets exactly that.
+    let is_shortened = config.short_waits && i64::from(share_interval) <= SHORT_HEARTBEAT_MS;
     GroupConfig {
         min_session_timeout_ms: small("group.min.session.timeout.ms"),
         max_session_timeout_ms: small("group.max.session.timeout.ms"),
@@ -130,7 +136,8 @@ fn config_of(config: &Config) -> GroupConfig {
         consumer_allows_rejoin: config.release() >= Release::V4_2,
         consumer_allows_earlier_commits: config.release() >= Release::V4_3,
         share_session_timeout_ms: time("group.share.session.timeout.ms"),
-        share_heartbeat_interval_ms: small("group.share.heartbeat.interval.ms"),
+        share_heartbeat_interval_ms: share_interval,
+        share_initializing_interval_ms: is_shortened.then_some(share_interval.min(INITIALIZING_MS)),
         share_max_size: size("group.share.max.size"),
         share_initialize_retry_ms: time("group.share.initialize.retry.interval.ms"),
         offset_metadata_max_bytes: size("offset.metadata.max.bytes"),

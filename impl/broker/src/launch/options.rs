@@ -8,10 +8,7 @@ use bellwether_trace::NodeId;
 use super::image::{self, Mounted, Unread};
 use super::{SecurityOptions, Setup, founding};
 use crate::cluster::Cluster;
-use crate::config::{CLUSTER_ID, Config, HostPort, Listener};
-
-/// The heartbeat interval of KIP-848 groups and share groups with bellwether.short.waits.
-const SHORT_HEARTBEAT_MS: i64 = 100;
+use crate::config::{CLUSTER_ID, Config, HostPort, Listener, SHORT_HEARTBEAT_MS};
 
 /// The options of `bellwether broker` that affect the configuration. Each field has the name of its flag.
 #[derive(Clone, Default)]

@@ -46,6 +46,9 @@ pub struct GroupConfig {
     pub consumer_allows_earlier_commits: bool,
     pub share_session_timeout_ms: Millis,
     pub share_heartbeat_interval_ms: i32,
+    /// A shorter interval for the member whose heartbeat starts the initialisation of partitions: it gets them only with
+    /// its next heartbeat. Kafka has no such setting. It is off by default.
+    pub share_initializing_interval_ms: Option<i32>,
     pub share_max_size: usize,
     pub share_initialize_retry_ms: Millis,
     pub offset_metadata_max_bytes: usize,
@@ -72,6 +75,7 @@ impl Default for GroupConfig {
             consumer_allows_earlier_commits: true,
             share_session_timeout_ms: 45_000,
             share_heartbeat_interval_ms: 5_000,
+            share_initializing_interval_ms: None,
             share_max_size: 200,
             share_initialize_retry_ms: 30_000,
             offset_metadata_max_bytes: 4_096,

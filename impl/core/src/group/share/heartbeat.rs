@@ -72,8 +72,9 @@ impl GroupCoordinator {
         let tells = request.subscribed_topic_names.is_some() || current.assigned != before.current.assigned;
         heartbeat.assignment = tells.then(|| assigned(&current.assigned));
         heartbeat.member_epoch = current.member_epoch;
-        let interval = at.topics.group_config(id, "share.heartbeat.interval.ms");
-        heartbeat.heartbeat_interval_ms = interval.unwrap_or(self.config.share_heartbeat_interval_ms);
+        let own_interval = at.topics.group_config(id, "share.heartbeat.interval.ms");
+        let shortened = self.config.share_initializing_interval_ms.filter(|_| operation.is_some());
+        heartbeat.heartbeat_interval_ms = own_interval.or(shortened).unwrap_or(self.config.share_heartbeat_interval_ms);
         self.timers.set(Timer::session(id, name), at.now + self.share_session_timeout(at, id));
         let change = ShareGroupChange::Member(name.to_owned());
         Ok(Step { records, change, epoch, reply: ShareGroupReply { heartbeat, operation } })
