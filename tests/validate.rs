@@ -42,6 +42,14 @@ fn good_traces_are_accepted() {
 }
 
 #[test]
+fn a_trace_may_come_through_a_pipe() {
+    let mut shell = std::process::Command::new("sh");
+    shell.args(["-c", r#"cat "$1" | "$0" validate /dev/stdin"#, support::BELLWETHER]);
+    let output = shell.arg(corpus("good/broker-three-nodes.ndjson")).output().unwrap();
+    assert!(output.status.success() && output.stdout.starts_with(b"1 trace with "), "{output:?}");
+}
+
+#[test]
 fn a_skipped_check_makes_the_result_incomplete() {
     let files = [corpus("good/transactions.ndjson")];
     let (what, why) = ("whether coordinators know each open transaction", "a leader does not verify transactions");

@@ -193,7 +193,8 @@ pub fn check_paths(paths: &[PathBuf]) -> Result<(), ReadError> {
     }
     let mut seen = BTreeSet::new();
     for path in paths {
-        let canonical = fs::canonicalize(path).map_err(|source| ReadError::Io { path: path.clone(), source })?;
+        // A pipe has no canonical path. A file that is missing fails when it is read.
+        let canonical = fs::canonicalize(path).unwrap_or_else(|_| path.clone());
         if !seen.insert(canonical) {
             return Err(ReadError::Twice { path: path.clone() });
         }
