@@ -28,7 +28,7 @@ pub(crate) struct Options {
     control: Option<HostPort>,
     /// Run as the child of a test, as the packages do: clients and --control get free ports on 127.0.0.1 unless you
     /// set their addresses. Implies --until-stdin-closes. Warnings about the configuration also go to stdout, before
-    /// the ready line. That line also has `version=…`.
+    /// the ready line. That line also has `version=…`. A broker also gets bellwether.short.waits=true.
     #[arg(long)]
     pub(crate) embedded: bool,
     /// Also stop when standard input is closed, as it is when the parent process ends.
