@@ -71,10 +71,10 @@ fn may_be_elected_again(state: &Packed, broker: BrokerId, config: &Config) -> bo
     let lost_logs = (budget.empty_disks - used.empty_disks) + (budget.failed_dirs - used.failed_dirs);
     let outages = u32::from(config.racks > 0 && used.powered_off == 0);
     let departures = stops + lost_logs + outages + (budget.unregisters - used.unregisters);
-    // Such a broker can lose the leadership without a further fault.
+    // Such a broker can lose the leadership without a further fault, and must restart before it leads again.
     let is_leaving = |m: BrokerId| {
         let b = &state.brokers[usize::from(m)];
-        !b.alive || b.incarnation != now.incarnations[usize::from(m)] || now.stopping.contains(m)
+        !b.alive || b.unregistered || b.incarnation != now.incarnations[usize::from(m)] || now.stopping.contains(m)
     };
     match now.leader {
         _ if is_leaving(broker) => false,
