@@ -141,12 +141,22 @@ impl Activity {
 
     /// A request has arrived. Returns a line for the time line if a client begins to read a partition.
     pub(crate) fn begin(&mut self, summary: &RequestSummary, request: &Struct, now: u64) -> Option<String> {
+        self.note_client(summary, now);
+        if !has_short_names(summary) {
+            return None;
+        }
+        self.begin_in_group(summary, request, now);
+        if summary.api == ApiKey::Fetch { self.begin_fetch(summary, now) } else { None }
+    }
+
+    /// Notes who has sent a request. For a write, [`Activity::begin`] does no more than this.
+    pub(crate) fn note_client(&mut self, summary: &RequestSummary, now: u64) {
         if self.entries > MAX_ENTRIES {
             *self = Activity { overflowed_ms: now, refusals: self.refusals.clone(), ..Activity::default() };
         }
         if !has_short_names(summary) {
             self.overflowed_ms = now;
-            return None;
+            return;
         }
         let client = entry(&mut self.clients, summary.client.clone(), &mut self.entries);
         match summary.api {
@@ -161,8 +171,6 @@ impl Activity {
             | ApiKey::PushTelemetry => {}
             _ => client.work_ms = now,
         }
-        self.begin_in_group(summary, request, now);
-        if summary.api == ApiKey::Fetch { self.begin_fetch(summary, now) } else { None }
     }
 
     /// The client gets this response. `topic_name` names a topic id.
@@ -200,12 +208,12 @@ impl Activity {
 
     /// A request has ended, with or without a response. Returns a line for the time line if a client has written to a
     /// topic for the first time.
-    pub(crate) fn end(&mut self, summary: &RequestSummary) -> Option<String> {
+    pub(crate) fn end(&mut self, summary: &RequestSummary, now: u64) -> Option<String> {
         match summary.api {
             _ if !has_short_names(summary) => return None,
-            ApiKey::Produce => return self.produced(summary, now_ms()),
-            ApiKey::Fetch => self.end_fetch(summary, now_ms()),
-            ApiKey::EndTxn | ApiKey::InitProducerId if summary.took_effect => self.end_transaction(summary, now_ms()),
+            ApiKey::Produce => return self.produced(summary, now),
+            ApiKey::Fetch => self.end_fetch(summary, now),
+            ApiKey::EndTxn | ApiKey::InitProducerId if summary.took_effect => self.end_transaction(summary, now),
             _ => {}
         }
         None

@@ -1,5 +1,8 @@
 //! Kafka's names for APIs and errors.
 
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
 use bellwether_wire::{ApiKey, ResponseError, tree};
 
 use crate::error::Error;
@@ -19,8 +22,10 @@ pub fn error_codes() -> impl Iterator<Item = i16> {
 }
 
 /// An API's name, such as `OffsetCommit`.
-pub fn api_name(api: ApiKey) -> String {
-    format!("{api:?}")
+pub fn api_name(api: ApiKey) -> &'static str {
+    static NAMES: LazyLock<BTreeMap<i16, String>> =
+        LazyLock::new(|| ApiKey::iter().map(|api| (api as i16, format!("{api:?}"))).collect());
+    NAMES.get(&(api as i16)).map_or("", String::as_str)
 }
 
 /// An error's name, such as `NOT_COORDINATOR`, or its number if it has none.
@@ -43,7 +48,7 @@ pub fn error_name(code: i16) -> String {
 /// The API with this name. Letter case, hyphens and underscores do not matter.
 pub fn parse_api(name: &str) -> Result<ApiKey, Error> {
     let wanted = folded(name);
-    apis().find(|api| folded(&api_name(*api)) == wanted).ok_or_else(|| unknown("API", name, apis().map(api_name)))
+    apis().find(|api| folded(api_name(*api)) == wanted).ok_or_else(|| unknown("API", name, apis().map(api_name)))
 }
 
 /// The code of the error with this name or number. A number needs no name: clients must cope with new errors.
@@ -62,14 +67,14 @@ pub fn parse_error(name: &str) -> Result<i16, Error> {
 }
 
 /// The known name that is most like this one.
-pub(crate) fn nearest(name: &str, known: impl Iterator<Item = String>) -> String {
+pub(crate) fn nearest(name: &str, known: impl Iterator<Item: Into<String>>) -> String {
     let name = folded(name);
     let likeness = |known: &str| strsim::jaro_winkler(&name, known) + strsim::sorensen_dice(&name, known);
-    let rated = known.map(|known| (likeness(&folded(&known)), known));
+    let rated = known.map(Into::into).map(|known: String| (likeness(&folded(&known)), known));
     rated.max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, known)| known).unwrap_or_default()
 }
 
-fn unknown(what: &str, name: &str, known: impl Iterator<Item = String>) -> Error {
+fn unknown(what: &str, name: &str, known: impl Iterator<Item: Into<String>>) -> Error {
     let quoted: String = name.chars().take(LONGEST_NAME).collect();
     Error::Invalid(format!("unknown {what} {quoted:?}: did you mean {}?", nearest(name, known)))
 }

@@ -4,7 +4,8 @@
 //! Each connection passes its frames through `connection`. There a request is summarised, offered to the schedule of a
 //! sweep and to each [`RequestFault`], and then forwarded, changed or withheld. Its response takes the same way back.
 //! When the request ends, `record` adds it to the log, the counters and the time line, and tells the
-//! [`RequestObserver`].
+//! [`RequestObserver`]. Most requests are writes that repeat an earlier one with new records, and `repeat` records these
+//! without parsing them again.
 
 mod armed;
 mod connection;
@@ -16,6 +17,7 @@ mod observer;
 mod permissions;
 mod record;
 mod registry;
+mod repeat;
 mod results;
 mod schedule;
 mod timeline;
@@ -27,6 +29,7 @@ use std::sync::Arc;
 use bellwether_broker::Watcher;
 use bellwether_broker::tap::{ConnectionTap, Tap};
 use bellwether_trace::NodeId;
+use bellwether_wire::ApiKey;
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
@@ -35,7 +38,7 @@ use crate::admin::{NewTopic, StartupTopics};
 use crate::error::Error;
 pub use crate::names::{api_name, apis, error_codes, error_name, parse_api, parse_error};
 pub use armed::Armed;
-use connection::Connection;
+use connection::ConnectionHook;
 pub use fault::{Action, LONGEST_DELAY, RequestFault, Selector, When};
 use journal::Journal;
 pub use journal::{Counters, LoggedPartition, LoggedRequest, Outcome, RequestCounters, TopicCounters};
@@ -117,6 +120,12 @@ impl Requests {
         HeldClients(self.clone())
     }
 
+    /// Whether nothing may hold back or change the requests of this sender: no sweep, no fault and no start-up.
+    fn lets_pass(&self, node: NodeId, api: ApiKey, client_id: &str) -> bool {
+        let may_apply = |armed: &Arc<Armed>| armed.fault.selector.matches_sender(node, api, client_id);
+        !*self.are_held.borrow() && self.schedule.lock().is_none() && !self.faults.lock().iter().any(may_apply)
+    }
+
     async fn clients_released(&self) {
         if *self.are_held.borrow() {
             // Cannot fail: the sender lives as long as `self`.
@@ -150,8 +159,7 @@ impl Requests {
 
     /// The recent requests with a `seq` above `after`, oldest first.
     pub fn log(&self, after: u64) -> Vec<LoggedRequest> {
-        let journal = self.journal.lock();
-        journal.older_with_fault.iter().chain(&journal.log).filter(|request| request.seq > after).cloned().collect()
+        self.journal.lock().log(after)
     }
 
     /// Adds a line to the time line for an event that is not a request, such as a fault.
@@ -196,7 +204,7 @@ struct NodeTap {
 
 impl Tap for NodeTap {
     fn connect(&self, port: u16) -> Box<dyn ConnectionTap> {
-        Box::new(Connection::new(self.requests.clone(), self.node, port))
+        Box::new(ConnectionHook::new(self.requests.clone(), self.node, port))
     }
 
     fn watcher(&self) -> Option<Arc<dyn Watcher>> {

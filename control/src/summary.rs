@@ -18,6 +18,7 @@ pub(crate) const LONGEST_TOPIC: usize = 249;
 pub(crate) type PartitionKey = (Option<Uuid>, String, i64);
 
 /// A request, as far as it matters to an application.
+#[derive(Clone)]
 pub struct RequestSummary {
     pub(crate) api: ApiKey,
     pub(crate) version: i16,
@@ -56,7 +57,7 @@ pub struct RequestSummary {
 }
 
 /// A partition of a Produce, a Fetch or a commit.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct PartitionSummary {
     pub topic: String,
     pub partition: i32,

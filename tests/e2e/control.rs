@@ -21,6 +21,7 @@ mod racks;
 mod raw;
 mod records;
 mod registry;
+mod repeats;
 mod report;
 mod requests;
 mod resets;

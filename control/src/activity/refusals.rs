@@ -108,7 +108,8 @@ impl Refusals {
         }
     }
 
-    fn overcome(&mut self, summary: &RequestSummary, subject: &str) {
+    /// Notes that a request about this topic, group or transaction has succeeded.
+    pub(crate) fn overcome(&mut self, summary: &RequestSummary, subject: &str) {
         for refusal in &mut self.0 {
             refusal.is_overcome |= matches!(&refusal.what, Refused::Request { client, api, about, .. }
                 if (client, *api, about.as_str()) == (&summary.client, summary.api, subject));

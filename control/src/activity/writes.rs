@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bellwether_wire::batch;
 
-use super::{Activity, entry, now_ms};
+use super::{Activity, Partition, entry, now_ms};
 use crate::summary::{ConnectionState, RequestSummary};
 
 /// The producers with one client id that have sent records to a topic, whether or not the broker took them.
@@ -43,8 +43,8 @@ impl Activity {
         for row in summary.rows.values() {
             let header = row.batches.first().and_then(|records| batch::parse_header(records).ok());
             let is_old = self.follows_reset && !has_producer_id && header.is_some_and(|header| header.is_idempotent());
-            let writers = &mut entry(&mut self.topics, row.topic.clone(), &mut self.entries).writers;
-            let writer = entry(writers, summary.client.clone(), &mut self.entries);
+            let topic = entry(&mut self.topics, row.topic.clone(), &mut self.entries);
+            let writer = entry(&mut topic.writers, summary.client.clone(), &mut self.entries);
             let is_first = writer.last_ms == 0;
             *writer = Writer { last_ms: now, started_ms: if is_old { 0 } else { summary.connection_state.opened_ms } };
             let offset = row.stored.map(|(first, _)| first);
@@ -52,13 +52,13 @@ impl Activity {
             if offset.is_none() && summary.acks != Some(0) {
                 continue;
             }
-            self.note_write(&row.topic, row.partition, offset, now);
+            entry(&mut topic.partitions, row.partition, &mut self.entries).note_write(offset, now);
             if is_first {
                 first_writes += &format!(" {}-{}", row.topic, row.partition);
                 first_writes.extend(offset.map(|offset| format!("@{offset}")));
             }
             match summary.transaction.as_ref().filter(|_| header.is_some_and(|header| header.is_transactional())) {
-                None => self.topic(&row.topic).committed_ms = now,
+                None => topic.committed_ms = now,
                 Some(id) => {
                     let open = entry(&mut self.transactions, id.clone(), &mut self.entries);
                     if open.first_records.is_empty() {
@@ -75,14 +75,8 @@ impl Activity {
     /// Notes a batch that a call to the control address has written.
     pub(crate) fn written_by_call(&mut self, topic: &str, partition: i32, offset: i64) {
         let now = now_ms();
-        self.note_write(topic, partition, Some(offset), now);
+        self.partition(topic, partition).note_write(Some(offset), now);
         self.topic(topic).committed_ms = now;
-    }
-
-    fn note_write(&mut self, topic: &str, partition: i32, offset: Option<i64>, now: u64) {
-        let partition = self.partition(topic, partition);
-        partition.first_write = partition.first_write.or(offset.map(|offset| (now, offset)));
-        partition.written_ms = now;
     }
 
     /// EndTxn ends a transaction, and InitProducerId aborts it.
@@ -99,5 +93,12 @@ impl Activity {
                 false => topic.aborted = Some(Aborted { ms: now, id, client, partition, offset }),
             }
         }
+    }
+}
+
+impl Partition {
+    fn note_write(&mut self, offset: Option<i64>, now: u64) {
+        self.first_write = self.first_write.or(offset.map(|offset| (now, offset)));
+        self.written_ms = now;
     }
 }

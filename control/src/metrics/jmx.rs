@@ -70,7 +70,7 @@ fn requests(counters: &Counters) {
     let errors = counter("kafka_network_requestmetrics_errors_total", "Responses to clients that contain an error.");
     for ((node, api, version), total) in &counters.requests {
         // Kafka counts a consumer's fetch under both names.
-        for name in std::iter::once(api.as_str()).chain((api == "Fetch").then_some("FetchConsumer")) {
+        for name in std::iter::once(*api).chain((*api == "Fetch").then_some("FetchConsumer")) {
             requests(&[("node", node), ("request", &name), ("version", version)], total.count);
         }
     }
@@ -83,7 +83,8 @@ fn traffic(counters: &Counters) {
     let records = counter("kafka_server_brokertopicmetrics_messagesin_total", "Records accepted from producers.");
     let received = counter("kafka_server_brokertopicmetrics_bytesin_total", "Batch bytes accepted from producers.");
     let sent = counter("kafka_server_brokertopicmetrics_bytesout_total", "Batch bytes sent to consumers.");
-    for ((node, topic), total) in &counters.topics {
+    let by_node = counters.topics.iter().flat_map(|(topic, nodes)| nodes.iter().map(move |node| (topic, node)));
+    for (topic, (node, total)) in by_node {
         for (metric, value) in [(&records, total.messages_in), (&received, total.bytes_in), (&sent, total.bytes_out)] {
             metric(&[("node", node), ("topic", topic)], value);
             // As in Kafka, the series without a topic is the broker's total.

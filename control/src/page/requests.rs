@@ -69,7 +69,7 @@ fn results(request: &LoggedRequest) -> Vec<(Tone, String)> {
 }
 
 fn searchable(request: &LoggedRequest) -> String {
-    let mut words = vec![request.api.clone(), request.client_id.clone()];
+    let mut words = vec![request.api.to_owned(), request.client_id.clone()];
     words.extend(request.topics.iter().chain(&request.group).chain(&request.transactional_id).cloned());
     words.extend(results(request).into_iter().map(|(_, text)| text));
     words.join(" ")

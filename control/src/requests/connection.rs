@@ -3,27 +3,32 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_broker::tap::{ConnectionTap, Forward, Next, Reply, Step, Tapped, TopicName};
+use bellwether_broker::tap::{ConnectionTap, Forward, Next, Onlooker, Reply, Step, Tapped, TopicName};
 use bellwether_trace::NodeId;
-use bellwether_wire::ApiKey;
 use bellwether_wire::tree::{Part, RequestTree, ResponseTree};
+use bellwether_wire::{ApiKey, Request};
 use bytes::Bytes;
+use futures_util::FutureExt as _;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
 use super::armed::{Armed, Claim};
 use super::failure::Failures;
-use super::record::Record;
+use super::record::{Arrival, Record};
+use super::repeat::{FirstWrites, Repeat};
 use super::{Action, CONTROL_CLIENT, Outcome, Requests, SWEEP_FAULT, ScheduledFault, When};
 use crate::summary::ConnectionGuard;
 
+/// What a node or the proxy calls for each request of a connection.
+pub(super) struct ConnectionHook(Arc<Connection>);
+
 /// A client's connection to a node.
-#[derive(Clone)]
-pub(super) struct Connection {
+struct Connection {
     requests: Arc<Requests>,
     node: NodeId,
-    throttled: Arc<Mutex<Throttled>>,
-    open: Arc<ConnectionGuard>,
+    throttled: Mutex<Throttled>,
+    first_writes: Mutex<FirstWrites>,
+    open: ConnectionGuard,
 }
 
 #[derive(Default)]
@@ -37,7 +42,7 @@ struct Throttled {
 
 /// A request in flight, with the faults that apply to it.
 struct InFlight {
-    connection: Connection,
+    connection: Arc<Connection>,
     request: RequestTree,
     parts: Vec<Part>,
     record: Record,
@@ -51,29 +56,54 @@ struct InFlight {
     scheduled: Option<Box<dyn ScheduledFault>>,
 }
 
-impl Connection {
-    pub(super) fn new(requests: Arc<Requests>, node: NodeId, port: u16) -> Connection {
-        Connection { requests, node, throttled: Arc::default(), open: Arc::new(ConnectionGuard::of_port(port)) }
+/// A write in flight that repeats an earlier one, and that no fault applies to.
+struct Passing {
+    connection: Arc<Connection>,
+    repeat: Repeat,
+    frame: Bytes,
+    /// Set once the write is recorded.
+    has_ended: bool,
+}
+
+impl ConnectionHook {
+    pub(super) fn new(requests: Arc<Requests>, node: NodeId, port: u16) -> ConnectionHook {
+        let (throttled, first_writes) = Default::default();
+        let open = ConnectionGuard::of_port(port);
+        ConnectionHook(Arc::new(Connection { requests, node, throttled, first_writes, open }))
     }
 }
 
-impl ConnectionTap for Connection {
+impl ConnectionTap for ConnectionHook {
+    fn let_pass(&mut self, request: &Request, frame: &Bytes) -> Option<Onlooker> {
+        let Connection { requests, node, throttled, first_writes, open } = &*self.0;
+        let (first, records) = first_writes.lock().repeated_by(request)?;
+        let is_held = open.0.is_abandoned() || !throttled.lock().muted.is_empty();
+        if is_held || !requests.lets_pass(*node, request.api_key, request.client_id.as_deref().unwrap_or_default()) {
+            return None;
+        }
+        let repeat = Repeat::begin(requests, first, records);
+        let mut passing = Passing { connection: self.0.clone(), repeat, frame: frame.clone(), has_ended: false };
+        Some(Box::new(move |reply| passing.end(reply)))
+    }
+
     fn request<'a>(&'a mut self, frame: Bytes, topic_name: TopicName<'a>) -> Step<'a, Tapped> {
         Box::pin(async move {
-            if self.open.0.is_abandoned() {
+            let Connection { requests, node, throttled, open, .. } = &*self.0;
+            if open.0.is_abandoned() {
                 return Tapped { forward: Forward::Nothing, next: Next::Never, ..untouched(None) };
             }
-            let muted = std::mem::take(&mut self.throttled.lock().muted);
+            let muted = std::mem::take(&mut throttled.lock().muted);
             for (armed, until) in muted {
                 armed.hold(until).await;
             }
             match RequestTree::read(&frame) {
                 Ok(request) if request.client_id == CONTROL_CLIENT => {
-                    untouched(self.requests.startup_topics.lock().respond(self.node, request.exchange, frame))
+                    untouched(requests.startup_topics.lock().respond(*node, request.exchange, frame))
                 }
                 Ok(request) => {
-                    self.requests.clients_released().await;
-                    InFlight::new(self.clone(), request, topic_name).before().await
+                    requests.clients_released().await;
+                    let arrival = Arrival::now(&requests.journal.lock());
+                    InFlight::new(self.0.clone(), request, topic_name, arrival).before().await
                 }
                 Err(error) => {
                     tracing::warn!(%error, "faults cannot apply to a request");
@@ -81,6 +111,30 @@ impl ConnectionTap for Connection {
                 }
             }
         })
+    }
+}
+
+impl Passing {
+    fn end(&mut self, reply: &Reply) {
+        self.has_ended = true;
+        if self.repeat.record_if_accepted(&self.connection.requests, reply) {
+            return;
+        }
+        // The report needs the details of a write that has failed, so it takes the way of all other requests.
+        let Ok(request) = RequestTree::read(&self.frame) else { return };
+        let topic_name = |_| Some(self.repeat.topic().to_owned());
+        let mut in_flight = InFlight::new(self.connection.clone(), request, &topic_name, self.repeat.arrival);
+        (in_flight.forwarded, in_flight.record.summary.is_in_doubt) = (true, true);
+        // Without a fault, nothing holds a reply back.
+        in_flight.after(reply.clone(), Next::AsUsual).now_or_never();
+    }
+}
+
+impl Drop for Passing {
+    fn drop(&mut self) {
+        if !self.has_ended {
+            self.end(&Reply::Close);
+        }
     }
 }
 
@@ -93,10 +147,10 @@ fn untouched(response: Option<Bytes>) -> Tapped {
 }
 
 impl InFlight {
-    fn new(connection: Connection, request: RequestTree, topic_name: TopicName<'_>) -> InFlight {
-        let Connection { requests, node, open, .. } = &connection;
+    fn new(connection: Arc<Connection>, request: RequestTree, topic_name: TopicName<'_>, arrival: Arrival) -> InFlight {
+        let Connection { requests, node, open, .. } = &*connection;
         let parts = requests.topics.lock().parts(*node, &request, topic_name);
-        let record = Record::new(requests.clone(), *node, &request, &parts, open.0.clone());
+        let record = Record::new(requests.clone(), *node, &request, &parts, open.0.clone(), arrival);
         let (delays, throttles, failures) = Default::default();
         InFlight {
             connection,
@@ -122,7 +176,7 @@ impl InFlight {
     /// Offers the request to the fault of a sweep, and then to the listed faults, oldest first.
     fn offer(&mut self) {
         let InFlight { connection, request, parts, record, delays, throttles, failures, ending, scheduled, .. } = self;
-        let (Connection { requests, node, throttled, .. }, exchange) = (&*connection, request.exchange);
+        let (Connection { requests, node, throttled, .. }, exchange) = (&**connection, request.exchange);
         let has_waited = exchange.api == ApiKey::Fetch && std::mem::take(&mut throttled.lock().fetch);
         let swept = scheduled
             .as_ref()
@@ -150,6 +204,7 @@ impl InFlight {
     }
 
     async fn before(mut self) -> Tapped {
+        self.record.begin(&self.request);
         let schedule = self.connection.requests.schedule.lock().clone();
         if let Some(schedule) = schedule {
             schedule.arrived(&self.record.summary).await;
@@ -224,6 +279,7 @@ impl InFlight {
         if let Some(response) = &response {
             self.record.responded(&self.request, &self.parts, response);
         }
+        self.connection.first_writes.lock().keep(&self.record);
         reply
     }
 

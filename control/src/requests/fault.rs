@@ -140,7 +140,7 @@ impl Selector {
         let name = api_name(api);
         let possible = fields.iter().filter(|(_, role, _)| tree::can_name(api, *role));
         let possible: String = possible.map(|(field, ..)| format!("{field}, ")).collect();
-        let other = nearest(&name, apis().filter(|api| lacking(*api).is_none()).map(api_name));
+        let other = nearest(name, apis().filter(|api| lacking(*api).is_none()).map(api_name));
         Err(Error::Invalid(format!(
             "{name} requests have no {field}: choose them by {possible}client_id or node, or use an API such as {other}"
         )))

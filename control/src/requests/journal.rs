@@ -1,11 +1,14 @@
 //! What clients have sent: a log of recent requests, and counters. Both are bounded.
 
 use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
 
 use bellwether_trace::NodeId;
+use bellwether_wire::batch;
 
 use super::timeline::Timeline;
 use crate::activity::Activity;
+use crate::summary::RequestSummary;
 
 /// Number of requests in the log.
 const LOGGED: usize = 1000;
@@ -30,7 +33,7 @@ pub struct LoggedRequest {
     /// The sender's client.id, or empty.
     pub client_id: String,
     /// The name of its API.
-    pub api: String,
+    pub api: &'static str,
     /// The version of its API.
     pub version: i16,
     /// The first topics that it names.
@@ -101,11 +104,11 @@ pub enum Outcome {
 #[derive(Clone, PartialEq, Default, Debug)]
 pub struct Counters {
     /// By node, API name and version.
-    pub requests: BTreeMap<(NodeId, String, i16), RequestCounters>,
+    pub requests: BTreeMap<(NodeId, &'static str, i16), RequestCounters>,
     /// Responses with an error, by node, API name and error name.
-    pub errors: BTreeMap<(NodeId, String, String), u64>,
-    /// By node and topic.
-    pub topics: BTreeMap<(NodeId, String), TopicCounters>,
+    pub errors: BTreeMap<(NodeId, &'static str, String), u64>,
+    /// By topic and node.
+    pub topics: BTreeMap<String, BTreeMap<NodeId, TopicCounters>>,
 }
 
 /// Totals of one kind of request.
@@ -128,12 +131,68 @@ pub struct TopicCounters {
     pub bytes_out: u64,
 }
 
+impl TopicCounters {
+    /// The traffic of one accepted batch.
+    pub(super) fn of_write(records: &[u8]) -> TopicCounters {
+        let messages_in = batch::parse_header(records).map_or(0, |header| header.record_count as u64);
+        TopicCounters { messages_in, bytes_in: records.len() as u64, bytes_out: 0 }
+    }
+
+    pub(super) fn add(&mut self, more: &TopicCounters) {
+        self.messages_in = self.messages_in.saturating_add(more.messages_in);
+        self.bytes_in += more.bytes_in;
+        self.bytes_out += more.bytes_out;
+    }
+}
+
+/// A request as the journal keeps it.
+pub(super) enum Entry {
+    Whole(Box<LoggedRequest>),
+    Repeat(RepeatEntry),
+}
+
+/// A write to one partition, which differs from an earlier one only in its times and offsets.
+pub(super) struct RepeatEntry {
+    pub(super) first: Arc<LoggedRequest>,
+    pub(super) time_ms: u64,
+    pub(super) ended_ms: u64,
+    pub(super) duration_ms: f64,
+    pub(super) stored: Option<(i64, i64)>,
+}
+
+impl Entry {
+    /// The request, or the earlier one that it repeats.
+    fn request(&self) -> &LoggedRequest {
+        match self {
+            Entry::Whole(request) => request,
+            Entry::Repeat(repeat) => &repeat.first,
+        }
+    }
+
+    fn duration_ms(&self) -> f64 {
+        match self {
+            Entry::Whole(request) => request.duration_ms,
+            Entry::Repeat(repeat) => repeat.duration_ms,
+        }
+    }
+
+    fn numbered(&self, seq: u64) -> LoggedRequest {
+        let mut request = LoggedRequest { seq, duration_ms: self.duration_ms(), ..self.request().clone() };
+        if let Entry::Repeat(RepeatEntry { time_ms, stored, .. }) = self {
+            request.time_ms = *time_ms;
+            request.partitions.iter_mut().for_each(|partition| (partition.offset, partition.end) = stored.unzip());
+        }
+        request
+    }
+}
+
 #[derive(Default)]
 pub(super) struct Journal {
     last: u64,
     /// Requests with a fault that are older than every request in `log`.
-    pub(super) older_with_fault: VecDeque<LoggedRequest>,
-    pub(super) log: VecDeque<LoggedRequest>,
+    older_with_fault: VecDeque<(u64, Entry)>,
+    /// Each request with its `seq`.
+    log: VecDeque<(u64, Entry)>,
     pub(super) timeline: Timeline,
     pub(super) activity: Activity,
     pub(super) counters: Counters,
@@ -142,31 +201,53 @@ pub(super) struct Journal {
 }
 
 impl Journal {
-    pub(super) fn record(&mut self, mut request: LoggedRequest, traffic: Vec<(String, TopicCounters)>) {
+    /// The requests with a `seq` above `after`, oldest first.
+    pub(super) fn log(&self, after: u64) -> Vec<LoggedRequest> {
+        let entries = self.older_with_fault.iter().chain(&self.log);
+        entries.filter(|(seq, _)| *seq > after).map(|(seq, entry)| entry.numbered(*seq)).collect()
+    }
+
+    /// The last request in the log, if it repeats this write.
+    pub(super) fn last_repeat_of(&self, first: &Arc<LoggedRequest>) -> Option<&RepeatEntry> {
+        match self.log.back()? {
+            (_, Entry::Repeat(repeat)) if Arc::ptr_eq(&repeat.first, first) => Some(repeat),
+            _ => None,
+        }
+    }
+
+    /// Adds a request that has ended to the activity, and to the time line if it begins something.
+    pub(super) fn note_end(&mut self, client_id: &str, summary: &RequestSummary, now_ms: u64) {
+        if let Some(start) = self.activity.end(summary, now_ms) {
+            self.timeline.start(client_id, &start);
+        }
+    }
+
+    /// Adds a request that has ended to the log and the counters.
+    pub(super) fn record<'a>(&mut self, entry: Entry, traffic: impl IntoIterator<Item = (&'a str, TopicCounters)>) {
+        let request = entry.request();
         let Counters { requests, errors, topics } = &mut self.counters;
-        count(requests, (request.node, request.api.clone(), request.version), |total| {
+        count(requests, (request.node, request.api, request.version), |total| {
             total.count += 1;
-            total.total_ms += request.duration_ms;
+            total.total_ms += entry.duration_ms();
         });
         for error in &request.errors {
-            count(errors, (request.node, request.api.clone(), error.clone()), |total| *total += 1);
+            count(errors, (request.node, request.api, error.clone()), |total| *total += 1);
         }
         for (topic, more) in traffic {
-            count(topics, (request.node, topic), |total| {
-                total.messages_in = total.messages_in.saturating_add(more.messages_in);
-                total.bytes_in += more.bytes_in;
-                total.bytes_out += more.bytes_out;
-            });
+            let add = |nodes: &mut BTreeMap<_, TopicCounters>| nodes.entry(request.node).or_default().add(&more);
+            match topics.get_mut(topic) {
+                Some(nodes) => add(nodes),
+                None => count(topics, topic.to_owned(), add),
+            }
         }
         self.last += 1;
-        request.seq = self.last;
         if self.log.len() == LOGGED {
-            self.older_with_fault.extend(self.log.pop_front().filter(LoggedRequest::has_fault));
+            self.older_with_fault.extend(self.log.pop_front().filter(|(_, oldest)| oldest.request().has_fault()));
         }
         if self.older_with_fault.len() > WITH_FAULT {
             self.older_with_fault.pop_front();
         }
-        self.log.push_back(request);
+        self.log.push_back((self.last, entry));
     }
 
     pub(super) fn reset(&mut self) {

@@ -3,16 +3,16 @@
 use std::collections::{BTreeSet, HashMap};
 use std::mem::take;
 use std::sync::Arc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use bellwether_trace::NodeId;
 use bellwether_wire::tree::{Part, RequestTree, ResponseTree, Role, Struct};
-use bellwether_wire::{ApiKey, Uuid, batch};
+use bellwether_wire::{ApiKey, Uuid};
 use bytes::Bytes;
 
 use super::Requests;
-use super::journal::{LISTED, LoggedPartition, LoggedRequest, Outcome, TopicCounters, shortened};
-use crate::clock::now_ms;
+use super::journal::{Entry, Journal, LISTED, LoggedPartition, LoggedRequest, Outcome, TopicCounters, shortened};
+use crate::clock::since_1970;
 use crate::names::{api_name, error_name};
 use crate::summary::{ConnectionState, PartitionSummary, RequestSummary, key_in, names_by_id};
 
@@ -25,6 +25,31 @@ const OF_OWNERS: [ApiKey; 5] = [
     ApiKey::TxnOffsetCommit,
 ];
 
+/// When a request arrived.
+#[derive(Clone, Copy)]
+pub(super) struct Arrival {
+    since_1970: Duration,
+    /// The number of resets before it.
+    pub(super) resets: u64,
+}
+
+impl Arrival {
+    pub(super) fn now(journal: &Journal) -> Arrival {
+        Arrival { since_1970: since_1970(), resets: journal.resets }
+    }
+
+    /// In milliseconds since 1970.
+    pub(super) fn time_ms(&self) -> u64 {
+        self.since_1970.as_millis() as u64
+    }
+
+    /// The milliseconds that the request has taken, and the time now in milliseconds since 1970.
+    pub(super) fn end(&self) -> (f64, u64) {
+        let now = since_1970();
+        (now.saturating_sub(self.since_1970).as_micros() as u64 as f64 / 1e3, now.as_millis() as u64)
+    }
+}
+
 /// A request's log entry. It goes into the journal when it is dropped, so a request whose connection ends is logged
 /// too.
 pub(super) struct Record {
@@ -32,8 +57,8 @@ pub(super) struct Record {
     pub(super) summary: RequestSummary,
     traffic: Vec<(String, TopicCounters)>,
     requests: Arc<Requests>,
+    arrival: Arrival,
     began: Instant,
-    resets: u64,
 }
 
 impl Record {
@@ -43,12 +68,13 @@ impl Record {
         request: &RequestTree,
         parts: &[Part],
         connection_state: ConnectionState,
+        arrival: Arrival,
     ) -> Record {
         let names = |role| parts.iter().filter_map(move |part| part.text(role));
         let mut seen = BTreeSet::new();
         let entry = LoggedRequest {
             seq: 0,
-            time_ms: now_ms(),
+            time_ms: arrival.time_ms(),
             node,
             client_id: shortened(&request.client_id),
             api: api_name(request.exchange.api),
@@ -64,15 +90,18 @@ impl Record {
             outcome: Outcome::Closed,
         };
         let summary = RequestSummary::of(request, parts, connection_state);
-        let resets = {
-            let mut journal = requests.journal.lock();
-            if let Some(start) = journal.activity.begin(&summary, &request.body, entry.time_ms) {
-                journal.timeline.start(&entry.client_id, &start);
+        Record { entry, summary, traffic: Vec::new(), requests, arrival, began: Instant::now() }
+    }
+
+    /// Notes that the request has arrived.
+    pub(super) fn begin(&self, request: &RequestTree) {
+        let mut journal = self.requests.journal.lock();
+        if journal.resets == self.arrival.resets {
+            if let Some(start) = journal.activity.begin(&self.summary, &request.body, self.entry.time_ms) {
+                journal.timeline.start(&self.entry.client_id, &start);
             }
-            journal.resets
-        };
-        requests.observer.begin(&summary);
-        Record { entry, summary, traffic: Vec::new(), requests, began: Instant::now(), resets }
+            self.requests.observer.begin(&self.summary);
+        }
     }
 
     /// Counts the batches of a request that the broker got, except those that its response rejects.
@@ -98,8 +127,7 @@ impl Record {
                 .filter(|one| rejected.is_empty() || !rejected.contains(&key(topic, one)));
             // Kafka accepts exactly one batch for each partition.
             for records in accepted.flat_map(|partition| partition.bytes("records")) {
-                traffic.bytes_in += records.len() as u64;
-                traffic.messages_in += batch::parse_header(records).map_or(0, |header| header.record_count as u64);
+                traffic.add(&TopicCounters::of_write(records));
             }
             self.count(topic, &names, traffic);
         }
@@ -107,7 +135,7 @@ impl Record {
 
     /// Assignments and commits are followed before their responses leave, so that no reaction can overtake them.
     fn follow_owners(&self, request: &RequestTree, response: &ResponseTree) {
-        if OF_OWNERS.contains(&request.exchange.api) && self.requests.journal.lock().resets == self.resets {
+        if OF_OWNERS.contains(&request.exchange.api) && self.requests.journal.lock().resets == self.arrival.resets {
             let topic_name = |id| self.requests.topics.lock().name(id);
             self.requests.observer.handled(&self.summary, &request.body, &response.body, &topic_name);
         }
@@ -117,7 +145,7 @@ impl Record {
     pub(super) fn responded(&mut self, request: &RequestTree, parts: &[Part], response: &ResponseTree) {
         self.summary.responded(response);
         let mut journal = self.requests.journal.lock();
-        if journal.resets == self.resets {
+        if journal.resets == self.arrival.resets {
             let topic_name = |id| self.requests.topics.lock().name(id);
             journal.activity.responded(&self.summary, (&request.body, &response.body), &topic_name, self.entry.fault);
         }
@@ -146,12 +174,12 @@ impl Drop for Record {
     fn drop(&mut self) {
         let is_fetch = self.summary.api == ApiKey::Fetch;
         let rows = self.summary.rows.values().filter(|row| !is_fetch || row.stored.is_some());
+        let (duration_ms, now_ms) = self.arrival.end();
         let entry = LoggedRequest {
-            duration_ms: self.began.elapsed().as_micros() as f64 / 1e3,
+            duration_ms,
             partitions: rows.take(LISTED).map(logged).collect(),
             fault: self.entry.fault.filter(|id| *id != super::SWEEP_FAULT),
             client_id: take(&mut self.entry.client_id),
-            api: take(&mut self.entry.api),
             topics: take(&mut self.entry.topics),
             group: self.entry.group.take(),
             transactional_id: self.entry.transactional_id.take(),
@@ -159,12 +187,11 @@ impl Drop for Record {
             ..self.entry
         };
         let mut journal = self.requests.journal.lock();
-        if journal.resets == self.resets {
-            if let Some(start) = journal.activity.end(&self.summary) {
-                journal.timeline.start(&entry.client_id, &start);
-            }
+        if journal.resets == self.arrival.resets {
+            journal.note_end(&entry.client_id, &self.summary, now_ms);
             journal.timeline.request(&entry, &self.summary);
-            journal.record(entry, take(&mut self.traffic));
+            let traffic = self.traffic.iter().map(|(topic, traffic)| (topic.as_str(), *traffic));
+            journal.record(Entry::Whole(Box::new(entry)), traffic);
             self.requests.observer.end(&self.summary);
             drop(journal);
             let schedule = self.requests.schedule.lock().clone();
@@ -173,7 +200,7 @@ impl Drop for Record {
     }
 }
 
-fn logged(row: &PartitionSummary) -> LoggedPartition {
+pub(super) fn logged(row: &PartitionSummary) -> LoggedPartition {
     let (first, end) = row.stored.filter(|_| !row.batches.is_empty()).unzip();
     LoggedPartition { topic: shortened(&row.topic), partition: row.partition, offset: first.max(row.asked), end }
 }

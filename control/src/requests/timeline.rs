@@ -54,9 +54,14 @@ impl Timeline {
         self.event(format!("{} {what:.LONGEST_START$}{rest}", client(client_id)));
     }
 
+    /// Lets the times count from this request, if it is the first.
+    pub(super) fn begin(&mut self, time_ms: u64) {
+        self.began_ms.get_or_insert(time_ms);
+    }
+
     /// Adds a request, if it is worth a line.
     pub(super) fn request(&mut self, request: &LoggedRequest, summary: &RequestSummary) {
-        self.began_ms.get_or_insert(request.time_ms);
+        self.begin(request.time_ms);
         let errors: Vec<&str> = request.errors.iter().map(String::as_str).filter(|e| !ROUTINE.contains(e)).collect();
         let result = match request.outcome {
             Outcome::Answered | Outcome::OneWay if errors.is_empty() => None,
@@ -97,7 +102,7 @@ impl Timeline {
     }
 
     fn push(&mut self, mut line: Line) {
-        self.began_ms.get_or_insert(line.time_ms);
+        self.begin(line.time_ms);
         if self.lines.back().is_some_and(|last| last.subject.is_some() && last.subject == line.subject) {
             line.times += self.lines.pop_back().map_or(0, |last| last.times);
         }

@@ -216,7 +216,7 @@ impl fmt::Display for Schedule {
                 Step::Registry => "Http",
                 _ => "Request",
             };
-            let api = series.api().map_or_else(|| other.to_owned(), api_name);
+            let api = series.api().map_or(other, api_name).to_owned();
             let (client, subject) = (escaped(&series.client), escaped(&series.subject));
             write!(f, "{}{client}:{api}:{subject}:{count}:{}", if nth > 0 { "+" } else { "" }, fault.name())?;
         }

@@ -56,6 +56,7 @@ pub mod fetch;
 pub mod frame;
 pub mod messages;
 pub mod metadata;
+pub mod produce;
 pub mod sample;
 mod schema;
 #[cfg(test)]

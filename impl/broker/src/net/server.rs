@@ -340,11 +340,17 @@ async fn read_requests<S: Service>(
                 if let Some(until) = session.muted_until() {
                     Box::pin(time::sleep_until(until)).await;
                 }
-                match tap.as_deref_mut().filter(|_| overlap != Overlap::Peers) {
+                let mut tap = tap.as_deref_mut().filter(|_| overlap != Overlap::Peers);
+                let onlooker = tap.as_mut().and_then(|tap| tap.let_pass(&request, &frame));
+                match tap.filter(|_| onlooker.is_none()) {
                     None => {
                         let (mut context, body) = RequestContext::new(request, Some(frame), session.clone());
-                        context.takes_regions = is_plain;
-                        service.call(context, body).await
+                        context.takes_regions = is_plain && onlooker.is_none();
+                        let response = service.call(context, body).await;
+                        match onlooker {
+                            Some(onlooker) => tap::shown(response, onlooker),
+                            None => response,
+                        }
                     }
                     Some(tap) => {
                         let reply;

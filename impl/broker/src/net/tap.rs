@@ -26,9 +26,16 @@ pub trait Tap: Send + Sync + 'static {
 
 /// Sees the requests of one connection, in order.
 pub trait ConnectionTap: Send {
+    /// A cheaper way than [`ConnectionTap::request`] for a request that the tap neither changes nor holds back. If this
+    /// returns an onlooker, the broker handles the request as without a tap. `request` was decoded from `frame`.
+    fn let_pass(&mut self, request: &Request, frame: &Bytes) -> Option<Onlooker>;
+
     /// Decides what happens to a request frame, given without its length prefix. Later requests wait for the decision.
     fn request<'a>(&'a mut self, frame: Bytes, topic_name: TopicName<'a>) -> Step<'a, Tapped>;
 }
+
+/// Is shown the reply to a request before the client gets it. Dropped if the connection ends first.
+pub type Onlooker = Box<dyn FnOnce(&Reply) + Send>;
 
 /// Work that may take time.
 pub type Step<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
@@ -114,11 +121,27 @@ pub(super) async fn call<S: Service>(
     };
     // A response that the tap does not hold back stays ready, so that it can be written together with others.
     let response = match finishing.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
-        Poll::Ready(Reply::Nothing) => Response::Nothing,
-        Poll::Ready(reply) => pieces_of(reply).into(),
+        Poll::Ready(reply) => response_of(reply),
         Poll::Pending => Response::later(async move { pieces_of(finishing.await) }),
     };
     (response, next)
+}
+
+/// The same response, which the onlooker sees as soon as it is ready.
+pub(super) fn shown(response: Response, onlooker: Onlooker) -> Response {
+    let show = |reply| {
+        onlooker(&reply);
+        reply
+    };
+    match response {
+        Response::Now(pieces) => response_of(show(Reply::Frame(pieces))),
+        Response::Nothing => response_of(show(Reply::Nothing)),
+        Response::Close | Response::FromFiles(..) => response_of(show(Reply::Close)),
+        Response::Later(later, held) => {
+            let shown = async move { pieces_of(show(later.await.map_or(Reply::Close, Reply::Frame))) };
+            Response::Later(Box::pin(shown), held)
+        }
+    }
 }
 
 /// If a tap refuses a producer's first batch, the handler never sees that batch. So the connection learns of the refusal
@@ -142,6 +165,13 @@ fn noting_first_batches(tapped: Tapped, request: &Request, session: &Arc<Session
         })
     };
     Tapped { forward: tapped.forward, finish: Box::new(finish), next: Next::AfterReply }
+}
+
+fn response_of(reply: Reply) -> Response {
+    match reply {
+        Reply::Nothing => Response::Nothing,
+        reply => pieces_of(reply).into(),
+    }
 }
 
 fn pieces_of(reply: Reply) -> Option<Vec<Bytes>> {
