@@ -161,5 +161,5 @@ fn members(at: &StepContext<'_>, group: &ConsumerGroup) -> Vec<Member> {
         row.member_type = i8::from(member.about.classic.is_none());
         row
     };
-    group.members.values().map(describe).collect()
+    group.members.values().map(|member| describe(member)).collect()
 }

@@ -46,6 +46,7 @@
 //!   epoch, so that its late commits are refused (`member.static-return`).
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use bellwether_trace::Rule;
 use bellwether_wire::coordinator::{Assignment, CurrentAssignmentValue, GroupRecord, MemberMetadataValue};
@@ -188,8 +189,9 @@ pub(super) struct ConsumerGroup {
     pub(super) metadata_hash: i64,
     /// The group epoch of the target assignment.
     pub(super) assignment_epoch: i32,
-    pub(super) target: BTreeMap<String, Assignment>,
-    pub(super) members: BTreeMap<String, ConsumerMember>,
+    /// The targets and the members are shared with the copy that a heartbeat works on, so that the copy is cheap.
+    pub(super) target: Arc<BTreeMap<String, Assignment>>,
+    pub(super) members: BTreeMap<String, Arc<ConsumerMember>>,
     /// Patterns and the topics that they matched: (topics, metadata offset, ms since 1970).
     pub(super) patterns: BTreeMap<String, (BTreeSet<String>, i64, i64)>,
 }
@@ -215,7 +217,7 @@ impl ConsumerGroup {
 
     /// The member with this group.instance.id.
     pub(super) fn static_member(&self, instance: &str) -> Option<&ConsumerMember> {
-        self.members.values().find(|m| m.about.instance_id.as_deref() == Some(instance))
+        self.members.values().map(Arc::as_ref).find(|m| m.about.instance_id.as_deref() == Some(instance))
     }
 
     /// Whether the sender of a request is already in the group, or the group has fewer than `max_size` members.
@@ -246,25 +248,25 @@ impl ConsumerGroup {
         self.members.values().any(|m| has(&m.assigned) || has(&m.pending_revocation))
     }
 
-    /// The topics that a member subscribes to, by name or by pattern.
-    pub(super) fn topics_of(&self, member: &ConsumerMember) -> BTreeSet<String> {
-        let mut topics: BTreeSet<String> = member.about.subscribed_topic_names.iter().cloned().collect();
-        if let Some(pattern) = &member.about.subscribed_topic_regex
-            && let Some((resolved, ..)) = self.patterns.get(pattern)
-        {
-            topics.extend(resolved.iter().cloned());
-        }
-        topics
+    pub(super) fn member(&self, id: &str) -> Option<&ConsumerMember> {
+        self.members.get(id).map(Arc::as_ref)
+    }
+
+    /// The topics that a member subscribes to, by name or by pattern. A topic may come twice.
+    pub(super) fn topics_of<'a>(&'a self, member: &'a ConsumerMember) -> impl Iterator<Item = &'a String> {
+        let resolved = member.about.subscribed_topic_regex.as_ref().and_then(|pattern| self.patterns.get(pattern));
+        member.about.subscribed_topic_names.iter().chain(resolved.into_iter().flat_map(|(topics, ..)| topics))
     }
 
     pub(super) fn is_subscribed(&self, topic: &str) -> bool {
-        self.members.values().any(|m| self.topics_of(m).contains(topic))
+        self.members.values().any(|m| self.topics_of(m).any(|name| name == topic))
     }
 
     /// A hash of the ids and partition counts of the group's topics, to detect changes (FNV-1a; Kafka uses another
     /// hash, and only compares it with its own).
     pub(super) fn hash_of_topics(&self, topics: &dyn Topics) -> i64 {
-        let names: BTreeSet<String> = self.members.values().flat_map(|m| self.topics_of(m)).collect();
+        let mut names = BTreeSet::new();
+        names.extend(self.members.values().flat_map(|m| self.topics_of(m)));
         hash_of(names.iter().filter_map(|name| topics.topic(name)))
     }
 

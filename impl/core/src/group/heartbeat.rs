@@ -4,6 +4,7 @@
 mod advance;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use bellwether_trace::{Event, GroupRemove, Rule};
 use bellwether_wire::coordinator::{Assignment, GroupRecord, MemberMetadataValue};
@@ -89,7 +90,7 @@ impl GroupCoordinator {
         let owned = request.topic_partitions.as_ref().map(|owned| assignment_of(owned));
         let mut event = self.heartbeat_event(&id, &member_id, request.instance_id.as_deref(), request.member_epoch);
         event.owned = owned.as_ref().map(traced);
-        let found = match group.members.get(&member_id) {
+        let found = match group.member(&member_id) {
             // A known member joins again with epoch 0. It has given up its partitions, after an error or a lost
             // response.
             Some(member) if joins && request.instance_id.is_none() && self.config.consumer_allows_rejoin => {
@@ -167,7 +168,7 @@ impl GroupCoordinator {
             return None;
         }
         let group = self.consumer(id)?;
-        let member = group.members.get(request.member_id.as_str())?;
+        let member = group.member(request.member_id.as_str())?;
         let is_at_rest = group.due_epoch() == group.assignment_epoch
             && member.is_reconciled_to(group.assignment_epoch)
             && request.member_epoch == member.epoch
@@ -220,7 +221,7 @@ impl GroupCoordinator {
         let mut response = ConsumerGroupHeartbeatResponse::default();
         response.member_id = Some(StrBytes::from(member_id.clone()));
         response.member_epoch = request.member_epoch;
-        let records = match (request.member_epoch, group.members.get(&member_id)) {
+        let records = match (request.member_epoch, group.member(&member_id)) {
             // A static member that leaves temporarily keeps its partitions until its session ends.
             (LEFT_STATIC, Some(member)) => {
                 let mut left = ConsumerMember { epoch: LEFT_STATIC, ..member.clone() };
@@ -264,7 +265,7 @@ impl GroupCoordinator {
             return self.downgraded(at, id, group, &rest, fx);
         }
         for regex in group.patterns.keys() {
-            let used = |m: &ConsumerMember| m.about.subscribed_topic_regex.as_deref() == Some(regex);
+            let used = |m: &Arc<ConsumerMember>| m.about.subscribed_topic_regex.as_deref() == Some(regex);
             if !rest.members.values().any(used) {
                 rest.patterns.remove(regex);
                 let gone = GroupRecord::RegularExpression { group: id.to_string(), regex: regex.clone(), value: None };
@@ -294,7 +295,7 @@ impl GroupCoordinator {
         epoch: TimerDetail,
         fx: &mut Vec<GroupEffect>,
     ) {
-        let member = self.consumer(id).and_then(|g| g.members.get(member_id));
+        let member = self.consumer(id).and_then(|g| g.member(member_id));
         let is_late = |m: &ConsumerMember| {
             m.state == MemberState::UnrevokedPartitions && (0..=epoch).contains(&TimerDetail::from(m.epoch))
         };
@@ -370,7 +371,7 @@ fn find_member(
 ) -> Result<ConsumerMember, HeartbeatError> {
     let joins = request.member_epoch == 0;
     let Some(instance) = request.instance_id.as_deref() else {
-        return match group.members.get(member_id) {
+        return match group.member(member_id) {
             Some(member) => {
                 check_epoch(member, request.member_epoch, owned, rules)?;
                 Ok(member.clone())
@@ -412,7 +413,7 @@ pub(super) fn replace_static(
     new_id: &str,
     records: &mut Vec<GroupRecord>,
 ) -> ConsumerMember {
-    let target = group.target.remove(&old.id).unwrap_or_default();
+    let target = Arc::make_mut(&mut group.target).remove(&old.id).unwrap_or_default();
     group.members.remove(&old.id);
     let back = ConsumerMember { id: new_id.to_string(), epoch: 0, previous_epoch: 0, ..old.clone() };
     records.extend(member_tombstones(id, &old.id));
@@ -420,8 +421,8 @@ pub(super) fn replace_static(
     let value = Some(target.clone());
     records.push(GroupRecord::TargetAssignment { group: id.to_string(), member: back.id.clone(), value });
     records.push(back.current(id));
-    group.target.insert(back.id.clone(), target);
-    group.members.insert(back.id.clone(), back.clone());
+    Arc::make_mut(&mut group.target).insert(back.id.clone(), target);
+    group.members.insert(back.id.clone(), Arc::new(back.clone()));
     back
 }
 

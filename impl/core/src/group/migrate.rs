@@ -2,6 +2,7 @@
 //! with members is upgraded when the first member of the newer protocol joins, and downgraded when the last one leaves.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use bellwether_trace::{Event, GroupGeneration, GroupUpgrade, IntoMap as _, LoadedMember, TopicPartition};
 use bellwether_wire::ResponseError;
@@ -64,9 +65,9 @@ impl ConsumerGroup {
                     protocols: member.protocols.clone(),
                 }),
             };
-            group.target.insert(id.clone(), assigned.clone());
+            Arc::make_mut(&mut group.target).insert(id.clone(), assigned.clone());
             let member = ConsumerMember { about, epoch, previous_epoch: epoch, assigned, ..ConsumerMember::new(id) };
-            group.members.insert(id.clone(), member);
+            group.members.insert(id.clone(), Arc::new(member));
         }
         group.metadata_hash = group.hash_of_topics(at.topics);
         Ok(group)
@@ -185,7 +186,7 @@ impl GroupCoordinator {
             instance: m.about.instance_id.clone(),
             state: Some(m.traced()),
         };
-        let members = group.members.values().map(member).collect();
+        let members = group.members.values().map(|m| member(m)).collect();
         Event::GroupUpgrade(GroupUpgrade { tp: self.tp, group: id.to_string(), epoch: group.epoch, members })
     }
 

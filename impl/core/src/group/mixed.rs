@@ -53,7 +53,7 @@ impl GroupCoordinator {
         }
         let mut records = Vec::new();
         let known = match instance {
-            None => group.members.get(&member_id).cloned(),
+            None => group.member(&member_id).cloned(),
             Some(instance) => group.static_member(instance).cloned(),
         };
         let member = match known {
@@ -199,7 +199,7 @@ impl ConsumerGroup {
     /// FENCED_INSTANCE_ID if its instance id has passed to another member.
     fn classic_member(&self, id: &str, instance: Option<&str>, rules: Rules) -> Result<&ConsumerMember, ResponseError> {
         let member = match instance {
-            None => self.members.get(id),
+            None => self.member(id),
             Some(instance) => self.static_member(instance),
         };
         let member = member.ok_or(ResponseError::UnknownMemberId)?;

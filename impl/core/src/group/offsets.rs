@@ -276,7 +276,7 @@ impl GroupCoordinator {
             None if asked.member_epoch < 0 => return Ok(()),
             // Kafka has no specific error for an epoch without a member id.
             None => return Err(ResponseError::UnknownServerError),
-            Some(id) if stable => group.members.get(id),
+            Some(id) if stable => group.member(id),
             Some(id) => self.committed_member(&asked.group_id, id),
         };
         let member = member.ok_or(ResponseError::UnknownMemberId)?;

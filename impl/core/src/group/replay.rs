@@ -1,5 +1,7 @@
 //! Applies records to the state, both when a new coordinator loads its log and after the coordinator has appended them.
 
+use std::sync::Arc;
+
 use bellwether_wire::coordinator::GroupRecord;
 
 use super::classic::ClassicGroup;
@@ -60,12 +62,12 @@ impl GroupCoordinator {
             }
             GroupRecord::TargetAssignment { group, member, value: Some(assignment) } => {
                 self.change(&group, |group| {
-                    group.target.insert(member, assignment);
+                    Arc::make_mut(&mut group.target).insert(member, assignment);
                 });
             }
             GroupRecord::TargetAssignment { group, member, value: None } => {
                 if let Some(Group::Consumer(group)) = self.groups.get_mut(&group) {
-                    group.target.remove(&member);
+                    Arc::make_mut(&mut group.target).remove(&member);
                 }
             }
             GroupRecord::CurrentAssignment { group, member, value: Some(value) } => {
@@ -74,7 +76,7 @@ impl GroupCoordinator {
             }
             GroupRecord::CurrentAssignment { group, member, value: None } => {
                 if let Some(Group::Consumer(group)) = self.groups.get_mut(&group)
-                    && let Some(member) = group.members.get_mut(&member)
+                    && let Some(member) = group.members.get_mut(&member).map(Arc::make_mut)
                 {
                     (member.epoch, member.previous_epoch) = (LEFT, LEFT);
                     member.assigned.clear();
@@ -117,7 +119,8 @@ impl GroupCoordinator {
 
     fn change_member(&mut self, id: &str, member: String, change: impl FnOnce(&mut ConsumerMember)) {
         self.change(id, |group| {
-            change(group.members.entry(member.clone()).or_insert_with(|| ConsumerMember::new(&member)));
+            let known = group.members.entry(member.clone()).or_insert_with(|| Arc::new(ConsumerMember::new(&member)));
+            change(Arc::make_mut(known));
         });
     }
 }

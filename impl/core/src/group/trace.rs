@@ -138,7 +138,7 @@ impl GroupCoordinator {
                         instance: m.about.instance_id.clone(),
                         state: Some(m.traced()),
                     };
-                    (true, group.epoch, group.members.values().map(member).collect())
+                    (true, group.epoch, group.members.values().map(|m| member(m)).collect())
                 }
             };
             let offset = |(_, partition, value): (&str, i32, &bellwether_wire::coordinator::OffsetValue)| GroupOffset {

@@ -65,7 +65,7 @@ impl GroupCoordinator {
             && !self.commits.is_committed()
             && let Some(known) = self.consumer(group)
         {
-            let (end, member) = (self.commits.end(), known.members.get(id).cloned());
+            let (end, member) = (self.commits.end(), known.member(id).cloned());
             self.uncommitted.members.push_back(ReplacedMember { end, group: group.clone(), id: id.clone(), member });
         }
     }
@@ -74,7 +74,7 @@ impl GroupCoordinator {
     pub(super) fn committed_member(&self, group: &str, id: &str) -> Option<&ConsumerMember> {
         match self.uncommitted.members.iter().find(|replaced| replaced.group == group && replaced.id == id) {
             Some(replaced) => replaced.member.as_ref(),
-            None => self.consumer(group)?.members.get(id),
+            None => self.consumer(group)?.member(id),
         }
     }
 

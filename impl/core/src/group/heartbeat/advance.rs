@@ -1,21 +1,22 @@
 //! What follows from a member's report in a consumer group: a new group epoch, a new target assignment, and the
 //! member's next step towards its target.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use bellwether_trace::{Event, GroupHeartbeat, GroupSubscribe, Rule, Subscribed, Target};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::{Assignment, GroupRecord, MemberMetadataValue};
 
 use super::{HeartbeatError, refuse};
-use crate::group::assignor::{Subscriber, assign};
+use crate::group::assignor::{Partitions, Subscriber, assign, by_topic, partitions_of};
 use crate::group::consumer::{ConsumerGroup, ConsumerMember, MemberState, OUTDATED};
 use crate::group::messages::{GroupConfig, GroupEffect, StepContext};
 use crate::group::patterns::resolve_patterns;
 use crate::group::reconcile::{reconcile, revoke_unsubscribed};
 use crate::group::subscription::topic_ids;
 use crate::group::timers::Timer;
-use crate::group::trace::partitions as traced;
+use crate::group::trace::topic_partition;
 use crate::group::{GroupCoordinator, millis};
 
 /// The most ids of replaced members that are remembered for a group. A new epoch makes them unnecessary.
@@ -63,10 +64,11 @@ impl GroupCoordinator {
         let member = ConsumerMember { about: report.about.clone(), ..report.before.clone() };
         let changes = self.update_member(at, id, &member, &mut report)?;
         self.update_group_epoch(at, id, &changes, &mut report);
-        if report.group.epoch > report.group.assignment_epoch {
-            self.update_targets(at, id, &mut report);
-        }
-        let mut next = self.towards_target(&member, &report)?;
+        let target = match report.group.epoch > report.group.assignment_epoch {
+            true => self.update_targets(at, id, &mut report),
+            false => report.group.target.get(&member.id).cloned().unwrap_or_default(),
+        };
+        let mut next = self.towards_target(&member, &target, &report)?;
 
         let MemberReport { mut records, mut event, .. } = report;
         if let Some(mut resubscription) = changes.resubscription {
@@ -109,7 +111,7 @@ impl GroupCoordinator {
             || (pattern != old_pattern && unresolved.is_none());
         event.unsubscribed = is_new_member && !has_new_subscription;
         let subscribed = |group: &ConsumerGroup, of: &ConsumerMember| Subscribed {
-            topics: topic_ids(at, &group.topics_of(of)),
+            topics: topic_ids(at, &group.topics_of(of).cloned().collect()),
             owned: Vec::new(),
         };
         let old_topics =
@@ -118,7 +120,7 @@ impl GroupCoordinator {
         let offered = self.config.assignors();
         let has_new_preference = member.about.server_assignor != before.about.server_assignor;
         let old_assignor = has_new_preference.then(|| group.assignor(&offered).to_owned());
-        group.members.insert(member.id.clone(), member.clone());
+        group.members.insert(member.id.clone(), Arc::new(member.clone()));
 
         let written = records.len();
         resolve_patterns(at, id, group, new_pattern, self.checked.get(id).copied(), records)
@@ -180,39 +182,43 @@ impl GroupCoordinator {
         replaced.len() >= MOST_REPLACED || !self.rules.holds(Rule::MemberStaticReturn, !replaced.contains(member_id))
     }
 
-    /// Gives a new group epoch its target assignment for all members.
+    /// Writes the target assignment of a new group epoch for all members. Returns the target of the reporting member.
     fn update_targets(
         &self,
         at: &StepContext<'_>,
         id: &str,
-        MemberReport { group, records, event, .. }: &mut MemberReport,
-    ) {
-        let targets = targets(group, at, &self.config);
-        let given = targets.iter().filter(|(_, target)| !target.is_empty());
-        let given = given.map(|(to, target)| Target { member: to.clone(), partitions: traced(target) });
-        event.target = Some(given.collect());
-        for (to, target) in targets {
-            if group.target.get(&to) != Some(&target) {
-                let value = Some(target.clone());
-                records.push(GroupRecord::TargetAssignment { group: id.to_string(), member: to.clone(), value });
-                group.target.insert(to, target);
+        MemberReport { group, before, records, event, .. }: &mut MemberReport,
+    ) -> Assignment {
+        let (mut own, mut given) = (Assignment::new(), Vec::new());
+        for (member, old, target) in targets(group, at, &self.config) {
+            if !old.is_some_and(|old| partitions_of(old).eq(target.iter().copied())) {
+                let value = Some(by_topic(&target));
+                records.push(GroupRecord::TargetAssignment { group: id.to_string(), member: member.clone(), value });
+            }
+            if *member == before.id {
+                own = by_topic(&target);
+            }
+            if !target.is_empty() {
+                let partitions = target.into_iter().map(|(topic, index)| topic_partition(topic, index)).collect();
+                given.push(Target { member: member.clone(), partitions });
             }
         }
+        event.target = Some(given);
         group.assignment_epoch = group.epoch;
         records.push(GroupRecord::TargetAssignmentEpoch { group: id.to_string(), value: Some(group.epoch) });
+        own
     }
 
     /// The member after it has moved towards its target as far as it can.
     fn towards_target(
         &self,
         member: &ConsumerMember,
+        target: &Assignment,
         MemberReport { group, owned, .. }: &MemberReport,
     ) -> Result<ConsumerMember, HeartbeatError> {
         if member.is_reconciled_to(group.assignment_epoch) {
             return Ok(member.clone());
         }
-        let none = Assignment::new();
-        let target = group.target.get(&member.id).unwrap_or(&none);
         reconcile(group, member, group.assignment_epoch, target, owned.as_ref(), self.rules).or_else(|error| {
             refuse(error, "The member is in an unknown state, it must give up its partitions and rejoin.")
         })
@@ -233,19 +239,31 @@ impl GroupCoordinator {
     }
 }
 
-/// All members' targets at the group's epoch.
-fn targets(group: &ConsumerGroup, at: &StepContext<'_>, config: &GroupConfig) -> BTreeMap<String, Assignment> {
-    let mut partitions = BTreeMap::new();
-    let subscriber = |member: &ConsumerMember| {
-        let known: Vec<_> = group.topics_of(member).iter().filter_map(|name| at.topics.topic(name)).collect();
-        partitions.extend(known.iter().copied());
-        Subscriber {
-            id: member.id.clone(),
-            instance: member.about.instance_id.clone(),
-            topics: known.into_iter().map(|(id, _)| id).collect(),
-            before: group.target.get(&member.id).cloned().unwrap_or_default(),
-        }
+/// Each member's id, its current target if it has one, and its target at the group's epoch.
+fn targets<'a>(
+    group: &'a ConsumerGroup,
+    at: &StepContext<'_>,
+    config: &GroupConfig,
+) -> impl Iterator<Item = (&'a String, Option<&'a Assignment>, Partitions)> + use<'a> {
+    // Most members have the same subscription, so each subscription is looked up once.
+    let subscription = |member: &'a ConsumerMember| {
+        (&member.about.subscribed_topic_names, member.about.subscribed_topic_regex.as_deref())
     };
-    let members: Vec<Subscriber> = group.members.values().map(subscriber).collect();
-    assign(group.assignor(&config.assignors()), &members, &partitions)
+    let (mut topic_ids, mut counts) = (BTreeMap::new(), BTreeMap::new());
+    for member in group.members.values() {
+        topic_ids.entry(subscription(member)).or_insert_with(|| {
+            let known = Vec::from_iter(group.topics_of(member).filter_map(|name| at.topics.topic(name)));
+            counts.extend(known.iter().copied());
+            BTreeSet::from_iter(known.into_iter().map(|(id, _)| id))
+        });
+    }
+    let current = Vec::from_iter(group.members.keys().map(|id| group.target.get(id)));
+    let (no_topics, no_target) = (BTreeSet::new(), Assignment::new());
+    let subscribers = group.members.values().zip(&current).map(|(member, current)| Subscriber {
+        instance: member.about.instance_id.as_deref(),
+        topics: topic_ids.get(&subscription(member)).unwrap_or(&no_topics),
+        before: current.unwrap_or(&no_target),
+    });
+    let targets = assign(group.assignor(&config.assignors()), &Vec::from_iter(subscribers), &counts);
+    group.members.keys().zip(current).zip(targets).map(|((id, current), target)| (id, current, target))
 }

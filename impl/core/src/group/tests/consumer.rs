@@ -1,6 +1,6 @@
 //! The newer protocol (KIP-848): epochs, reconciliation, static members, assignors, and commits.
 
-use super::super::assignor::{Subscriber, assign};
+use super::super::assignor;
 use super::super::consumer::is_subset;
 use super::*;
 use ResponseError::*;
@@ -495,6 +495,25 @@ fn a_consumer_group_can_be_described() {
     assert_eq!(rows[0].error_code, 0);
     w.fail_over();
     assert_eq!(w.state(), "Dead");
+}
+
+#[derive(Clone)]
+struct Subscriber {
+    id: String,
+    instance: Option<String>,
+    topics: BTreeSet<Uuid>,
+    before: Assignment,
+}
+
+/// Targets by member id.
+fn assign(assignor: &str, members: &[Subscriber], counts: &BTreeMap<Uuid, i32>) -> BTreeMap<String, Assignment> {
+    let seen = members.iter().map(|m| assignor::Subscriber {
+        instance: m.instance.as_deref(),
+        topics: &m.topics,
+        before: &m.before,
+    });
+    let targets = assignor::assign(assignor, &Vec::from_iter(seen), counts);
+    members.iter().map(|m| m.id.clone()).zip(targets.iter().map(assignor::by_topic)).collect()
 }
 
 fn subscriber(id: &str, topics: &[u128], before: &[(u128, &[i32])]) -> Subscriber {
