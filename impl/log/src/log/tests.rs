@@ -411,6 +411,35 @@ fn epochs_come_from_the_batches_if_the_checkpoint_begins_after_the_log() {
 }
 
 #[test]
+fn an_epoch_without_records_leaves_the_checkpoint_only_when_the_log_grows() {
+    let dir = dir();
+    let checkpoint = || fs::read_to_string(dir.path().join("leader-epoch-checkpoint")).expect("reads");
+    let (mut log, _) = open(&dir);
+    log.append(&batch(1, 0, 0), 0, 0).expect("appends");
+    log.set_epochs(&[(0, 0), (5, 1)]).expect("written");
+    log.close().expect("closes");
+
+    let (mut log, recovery) = open(&dir);
+    assert_eq!(recovery.epochs, [(0, 0)]);
+    assert_eq!(checkpoint(), "0\n2\n0 0\n5 1\n");
+    log.append(&batch(1, 0, 0), 1, 0).expect("appends");
+    assert_eq!(checkpoint(), "0\n1\n0 0\n");
+}
+
+#[test]
+fn a_new_epoch_after_a_restart_stays_in_the_checkpoint_when_the_log_grows() {
+    let dir = dir();
+    let (mut log, _) = open(&dir);
+    log.set_epochs(&[(5, 0)]).expect("written");
+    log.close().expect("closes");
+
+    let (mut log, _) = open(&dir);
+    log.set_epochs(&[(6, 0)]).expect("written");
+    log.append(&batch(1, 0, 0), 0, 6).expect("appends");
+    assert_eq!(fs::read_to_string(dir.path().join("leader-epoch-checkpoint")).expect("reads"), "0\n1\n6 0\n");
+}
+
+#[test]
 fn a_full_disk_leaves_the_log_unchanged() {
     let dir = dir();
     let (mut log, _) = open(&dir);
