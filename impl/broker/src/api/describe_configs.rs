@@ -14,7 +14,7 @@ use crate::config::Config;
 use crate::config::changes::{BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP, TOPIC};
 use crate::config::described::{DYNAMIC_DEFAULT_BROKER_CONFIG, Described};
 use crate::config::dynamic::Dynamic;
-use crate::config::entries::{broker_entry, entry, group_entry, shared_entry, synonym, topic_entries};
+use crate::config::entries::{TopicEntries, broker_entry, entry, group_entry, shared_entry, synonym};
 use crate::config::group::GROUP_CONFIGS;
 use crate::metadata::Metadata;
 
@@ -53,12 +53,16 @@ pub(crate) fn describe_configs(metadata: &Metadata, request: &DescribeConfigsReq
     let runtime = &metadata.runtime;
     // A provider's file may have changed since the broker read it.
     let config = if dynamic.has_references() { runtime.live() } else { runtime.config.under(&dynamic).into() };
-    let ours = runtime.config.described(&dynamic);
+    let ours = match request.resources.iter().all(|resource| resource.resource_type == TOPIC) {
+        true => runtime.config.described_for_topics(&dynamic),
+        false => runtime.config.described(&dynamic),
+    };
+    let topic_entries = TopicEntries::new(&config, &ours);
     for resource in &request.resources {
         let Some(keys) = wanted.remove(&identity(resource)) else { continue };
         let mut result = DescribeConfigsResult::default();
         (result.resource_type, result.resource_name) = (resource.resource_type, resource.resource_name.clone());
-        match describe(metadata, &config, resource, &ours) {
+        match describe(metadata, &config, resource, &ours, &topic_entries) {
             Ok(mut configs) => {
                 if let Some(keys) = keys {
                     configs.retain(|config| keys.contains(config.name.as_str()));
@@ -103,6 +107,7 @@ fn describe(
     config: &Config,
     resource: &DescribeConfigsResource,
     described: &[Described],
+    topic_entries: &TopicEntries<'_>,
 ) -> Configs {
     let name = resource.resource_name.as_str();
     let ours = metadata.runtime.node();
@@ -110,7 +115,7 @@ fn describe(
         TOPIC => {
             check_topic_name(name).map_err(|refused| (refused.error, Some(refused.message)))?;
             let own = metadata.image.read().topic_named(name).map(|topic| topic.configs.clone());
-            Ok(topic_entries(config, described, &own.ok_or((ResponseError::UnknownTopicOrPartition, None))?))
+            Ok(topic_entries.of(&own.ok_or((ResponseError::UnknownTopicOrPartition, None))?))
         }
         // The dynamic configurations for all brokers.
         BROKER if name.is_empty() => {

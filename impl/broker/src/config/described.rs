@@ -87,7 +87,7 @@ impl Config {
         let is_described = |name: &&str| {
             BROKER_CONFIGS.binary_search_by(|row| row.name.cmp(name)).is_ok()
                 || self.given.contains_key(name)
-                || [&dynamic.own, &dynamic.all].iter().any(|set| set.contains_key(*name))
+                || [&self.others, &dynamic.own, &dynamic.all].iter().any(|set| set.contains_key(*name))
         };
         names.filter(is_described).map(|name| self.describe(name, dynamic)).collect()
     }

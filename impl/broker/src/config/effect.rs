@@ -157,7 +157,8 @@ pub(super) fn warn_of_value(name: &str, value: &str) {
 /// Whether this configuration has an effect.
 pub(super) fn has_effect(name: &str) -> bool {
     let others = [BY_NAME, listeners::CONFIGS];
-    Key::named(name).is_some()
+    TopicConfig::named(name).or_else(|| topic_config_of(name)).is_some_and(|c| !WITHOUT_EFFECT.contains(&c.name))
+        || Key::named(name).is_some()
         || others.iter().any(|configs| configs.contains(&name))
         || security::words(name).is_some()
         || is_of_provider(name)
@@ -165,6 +166,5 @@ pub(super) fn has_effect(name: &str) -> bool {
             ["max.connection.creation.rate", "max.connections"].contains(&base.name)
                 || security::is_per_listener(base.name)
         })
-        || TopicConfig::named(name).or_else(|| topic_config_of(name)).is_some_and(|c| !WITHOUT_EFFECT.contains(&c.name))
         || group::GroupSetting::named(name).is_some_and(|setting| setting.synonym.is_none_or(has_effect))
 }

@@ -1,5 +1,6 @@
 //! Formats configurations as entries of a DescribeConfigs response.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use bellwether_core::{ConfigKind, ConfigType, TOPIC_CONFIGS, TopicConfig};
@@ -15,15 +16,35 @@ use super::{Config, of_listener};
 const DYNAMIC_TOPIC_CONFIG: i8 = 1;
 const GROUP_CONFIG: i8 = 8;
 
-/// All configurations of a topic, with its own values in `own`.
-pub(crate) fn topic_entries(
-    config: &Config,
-    described: &[Described],
-    own: &BTreeMap<String, String>,
-) -> Vec<DescribeConfigsResourceResult> {
-    let is_internal = |name: &&String| TOPIC_CONFIGS.binary_search_by(|topic| topic.name.cmp(name)).is_err();
-    let internal = own.keys().filter(is_internal).filter_map(|name| TopicConfig::named(name));
-    TOPIC_CONFIGS.iter().chain(internal).map(|topic| topic_entry(config, topic, own, described)).collect()
+/// Describes the topics of one request. Most of their values are the defaults, which are described once.
+pub(crate) struct TopicEntries<'a> {
+    config: &'a Config,
+    described: &'a [Described],
+    /// In the order of [`TOPIC_CONFIGS`].
+    defaults: OnceCell<Vec<DescribeConfigsResourceResult>>,
+}
+
+impl<'a> TopicEntries<'a> {
+    /// `config` is in effect on the broker, and `described` has the sources of its values.
+    pub(crate) fn new(config: &'a Config, described: &'a [Described]) -> TopicEntries<'a> {
+        TopicEntries { config, described, defaults: OnceCell::new() }
+    }
+
+    /// All configurations of a topic, with its own values in `own`.
+    pub(crate) fn of(&self, own: &BTreeMap<String, String>) -> Vec<DescribeConfigsResourceResult> {
+        let describe = |topic, own| topic_entry(self.config, topic, own, self.described);
+        let none = BTreeMap::new();
+        let mut entries =
+            self.defaults.get_or_init(|| TOPIC_CONFIGS.iter().map(|t| describe(t, &none)).collect()).clone();
+        for topic in own.keys().filter_map(|name| TopicConfig::named(name)) {
+            match entries.iter_mut().find(|entry| entry.name.as_str() == topic.name) {
+                Some(entry) => *entry = describe(topic, own),
+                // An internal configuration is listed only if it is set.
+                None => entries.push(describe(topic, own)),
+            }
+        }
+        entries
+    }
 }
 
 /// A topic configuration: the topic's own value, or the broker's, or the default.

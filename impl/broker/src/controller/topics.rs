@@ -18,7 +18,7 @@ use super::ControllerNode;
 use super::admin::{decide_or_reject, error_fields};
 use crate::config::changes::Refused;
 use crate::config::dynamic::Dynamic;
-use crate::config::entries::topic_entries;
+use crate::config::entries::TopicEntries;
 use crate::config::warn_without_effect;
 
 impl ControllerNode {
@@ -49,6 +49,7 @@ impl ControllerNode {
         let dynamic = Dynamic::of(decisions.image(), self.node);
         let (config, described) =
             (self.runtime.config.under(&dynamic), self.runtime.config.described_for_topics(&dynamic));
+        let topic_entries = TopicEntries::new(&config, &described);
         let mut twice = BTreeSet::new();
         for topic in &request.topics {
             let mut result = CreatableTopicResult::default();
@@ -66,7 +67,7 @@ impl ControllerNode {
                         result.num_partitions = created.num_partitions;
                         result.replication_factor = created.replication_factor;
                         // All effective configurations, according to this node's own configuration (KIP-525).
-                        let entries = topic_entries(&config, &described, &created.configs).into_iter();
+                        let entries = topic_entries.of(&created.configs).into_iter();
                         let config = |entry: DescribeConfigsResourceResult| {
                             let mut config = CreatableTopicConfigs::default();
                             // Values set by the client are repeated as sent: TRUE, not true.
