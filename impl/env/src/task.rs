@@ -118,11 +118,12 @@ pub fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'stat
 
 /// [`spawn_blocking`] for work that only waits for the disk. A disk in memory without a delay needs no thread.
 pub async fn wait_for_disk<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Ended> {
-    if with_process(|process| process.host.disk().is_instant()) == Some(true) {
-        Ok(work())
-    } else {
-        spawn_blocking(work).await
-    }
+    if disk_is_instant() { Ok(work()) } else { spawn_blocking(work).await }
+}
+
+/// Whether this process has a disk in memory without a delay, on which threads would only compete for a lock.
+pub fn disk_is_instant() -> bool {
+    with_process(|process| process.host.disk().is_instant()) == Some(true)
 }
 
 /// Runs blocking work on this thread, while its other tasks continue elsewhere.

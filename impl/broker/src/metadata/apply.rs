@@ -10,6 +10,9 @@ use super::Metadata;
 use crate::config::dynamic::Dynamic;
 use crate::quorum::{image_of, replay};
 
+/// This many topics and partitions in memory are created in about a millisecond.
+const FEW_CHANGES: usize = 100;
+
 /// Applies batches in one step. Returns the last voters that they name.
 pub(super) fn batches(metadata: &Metadata, batches: &[Batch]) -> Result<Option<Voters>, String> {
     let (mut all, mut voters) = (MetadataChanges::default(), None);
@@ -65,12 +68,14 @@ fn notify(metadata: &Metadata, MetadataChanges { partitions, mut topics, resourc
         *metadata.last_deletion.lock() = Some(time::now());
     }
     if metadata.registration.is_serving() && !(topics.is_empty() && partitions.is_empty()) {
-        // Creates and deletes files. Heartbeats must not wait for that, or a broker that gets a topic of fifty
-        // partitions would be considered dead.
-        task::block_in_place(|| {
+        let apply = || {
             metadata.replicas.configure_topics(&metadata.image, &topics);
             metadata.replicas.apply(&metadata.image, Some(&partitions));
-        });
+        };
+        // Heartbeats must not wait while files are created and deleted, or a broker that gets a topic of fifty
+        // partitions would be considered dead. A few logs in memory take less time than a change of threads.
+        let is_quick = metadata.runtime.config.log_dir.is_none() && topics.len() + partitions.len() <= FEW_CHANGES;
+        if is_quick { apply() } else { task::block_in_place(apply) }
     }
     let image = metadata.image.read();
     let offset = image.offset();

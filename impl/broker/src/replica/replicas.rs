@@ -311,7 +311,8 @@ impl Replicas {
         task::block_in_place(|| self.cleaner.wait_until_idle());
         let replicas = self.all();
         let mut closing = JoinSet::new();
-        for some in replicas.chunks(replicas.len().div_ceil(CLOSERS).max(1)) {
+        let closers = if task::disk_is_instant() { 1 } else { CLOSERS };
+        for some in replicas.chunks(replicas.len().div_ceil(closers).max(1)) {
             let some = some.to_vec();
             closing.spawn_blocking(move || some.iter().filter(|r| r.close()).count());
         }
