@@ -6,7 +6,7 @@ use std::time::Duration;
 use bellwether_client::ClientSecurity;
 use bellwether_client::raw::{RawConnection, is_closed};
 
-use crate::host::{self, Call};
+use crate::host::{self, Call, Queued};
 use crate::value::Value;
 use crate::{codec, schema};
 
@@ -30,7 +30,7 @@ enum Transport {
 impl Drop for Connection {
     fn drop(&mut self) {
         if let Transport::Simulated(number, _) = self.transport {
-            host::call(|| Call::Close(number));
+            host::queue(Queued::Close(number));
         }
     }
 }
@@ -66,7 +66,7 @@ impl Connection {
         frame.extend(body);
         match &mut self.transport {
             Transport::Real(raw) => raw.write_frame(&frame)?,
-            Transport::Simulated(number, _) => drop(host::call(|| Call::Write(*number, frame)).transpose()?),
+            Transport::Simulated(number, _) => host::queue(Queued::Write(*number, frame)),
         }
         Ok(self.sent)
     }

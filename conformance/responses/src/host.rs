@@ -12,13 +12,18 @@ use std::time::{Duration, Instant, UNIX_EPOCH};
 /// What the player asks of a simulation. Connections are identified by numbers.
 pub enum Call {
     Connect(String),
-    Write(usize, Vec<u8>),
     /// Reads a frame, for at most this long.
     Read(usize, Duration),
-    Close(usize),
     Sleep(Duration),
     /// A script's action on a node.
     Node(String, i32),
+}
+
+/// What the player does without waiting for a result. The simulation does it before the player's next call, which saves
+/// a change of threads.
+pub enum Queued {
+    Write(usize, Vec<u8>),
+    Close(usize),
 }
 
 #[derive(Default)]
@@ -34,7 +39,8 @@ pub type Clocks = (Instant, Duration);
 
 /// The player's end of the channel to a simulation.
 pub struct Channel {
-    pub calls: Sender<Call>,
+    pub calls: Sender<(Vec<Queued>, Call)>,
+    pub queued: Vec<Queued>,
     pub outcomes: Receiver<(Clocks, io::Result<CallResult>)>,
     pub clocks: Clocks,
 }
@@ -52,13 +58,18 @@ pub fn enter(channel: Channel) {
 pub fn call(call: impl FnOnce() -> Call) -> Option<io::Result<CallResult>> {
     WORLD.with_borrow_mut(|channel| {
         let channel = channel.as_mut()?;
-        let Some((clocks, outcome)) = channel.calls.send(call()).ok().and_then(|()| channel.outcomes.recv().ok())
-        else {
+        let sent = channel.calls.send((std::mem::take(&mut channel.queued), call()));
+        let Some((clocks, outcome)) = sent.ok().and_then(|()| channel.outcomes.recv().ok()) else {
             return Some(Err(io::Error::other("the simulation has ended")));
         };
         channel.clocks = clocks;
         Some(outcome)
     })
+}
+
+/// Has the simulation do this before the next call.
+pub fn queue(action: Queued) {
+    WORLD.with_borrow_mut(|channel| channel.as_mut().map(|channel| channel.queued.push(action)));
 }
 
 pub fn now() -> Instant {

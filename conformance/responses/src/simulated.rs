@@ -13,7 +13,7 @@ use bellwether_env::time;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
 use crate::cluster::{self, TestCluster, Topology};
-use crate::host::{self, Call, CallResult, Channel};
+use crate::host::{self, Call, CallResult, Channel, Queued};
 use crate::normal::Kept;
 use crate::play::play_on;
 use crate::recording::{Comparison, judge};
@@ -178,7 +178,7 @@ pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes)
 
     let clocks = || (time::now().into_std(), time::wall());
     let ((calls, called), (results, outcomes)) = (mpsc::channel(), mpsc::channel());
-    let channel = Channel { calls, outcomes, clocks: clocks() };
+    let channel = Channel { calls, queued: Vec::new(), outcomes, clocks: clocks() };
     let mut cluster = Simulated {
         topology,
         addresses: [addresses.clone(), vec![(cluster::SECOND, second.clone())]].concat(),
@@ -190,7 +190,8 @@ pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes)
     });
     let mut connections = Vec::new();
     // The channel closes when the player's thread ends.
-    while let Ok(call) = called.recv() {
+    while let Ok((queued, call)) = called.recv() {
+        carry_out_queued(queued, &mut connections).await;
         let outcome = match call {
             Call::Node(what, node) if what == "start" => {
                 let address = addresses.iter().find(|(own, _)| *own == node).map_or("", |(_, address)| address);
@@ -207,21 +208,30 @@ pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes)
     player.join().unwrap_or_else(|_| Err("the player has panicked".into()))
 }
 
-async fn carry_out(
-    call: Call,
-    connections: &mut Vec<Option<(OwnedReadHalf, OwnedWriteHalf)>>,
-) -> io::Result<CallResult> {
+/// The player's connections by their numbers. `None` stands for a closed one.
+type Connections = Vec<Option<(OwnedReadHalf, OwnedWriteHalf)>>;
+
+async fn carry_out_queued(queued: Vec<Queued>, connections: &mut Connections) {
+    for action in queued {
+        match action {
+            Queued::Write(number, contents) => {
+                if let Some((_, stream)) = &mut connections[number] {
+                    // As on a real network, only the next read shows that the other side has closed.
+                    let _ = stream.write_all(&framed(&contents)).await;
+                }
+            }
+            Queued::Close(number) => connections[number] = None,
+        }
+    }
+}
+
+async fn carry_out(call: Call, connections: &mut Connections) -> io::Result<CallResult> {
     let mut outcome = CallResult::default();
     match call {
         Call::Connect(address) => {
             let stream = TcpStream::connect(host_and_port(&address).map_err(io::Error::other)?).await?;
             connections.push(Some(stream.into_split()));
             outcome.connection = connections.len() - 1;
-        }
-        Call::Write(number, contents) => {
-            let (_, stream) = connections[number].as_mut().ok_or(io::ErrorKind::NotConnected)?;
-            // As on a real network, only the next read shows that the other side has closed.
-            let _ = stream.write_all(&framed(&contents)).await;
         }
         Call::Read(number, timeout) => {
             let (stream, _) = connections[number].as_mut().ok_or(io::ErrorKind::NotConnected)?;
@@ -234,7 +244,6 @@ async fn carry_out(
                 frame => Some(frame?),
             };
         }
-        Call::Close(number) => connections[number] = None,
         Call::Sleep(duration) => time::sleep(duration).await,
         Call::Node(..) => {}
     }
