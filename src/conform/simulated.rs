@@ -70,6 +70,7 @@ impl SimArgs {
             workload: workloads.into_iter().find(|(is_given, _)| *is_given).map_or(Workload::Full, |(_, given)| given),
             seed: self.seed,
             seeds: self.seeds,
+            is_brief: false,
             timing: self.timing,
             shard: self.shard,
             lasts_ms: self.lasts,
@@ -85,7 +86,9 @@ impl SimArgs {
 
 /// The options of a simulated run. Creates the folder of `--out`.
 pub(super) fn options(args: &Args) -> anyhow::Result<Options> {
-    let options = before_skipping(args)?;
+    let mut options = before_skipping(args)?;
+    // An unoptimised build is some fifteen times slower, and serves a first look.
+    options.is_brief = cfg!(debug_assertions) && args.only.is_empty() && !options.chooses_simulations();
     if args.skip.is_empty() {
         return Ok(options);
     }
@@ -122,11 +125,11 @@ pub(super) fn run(args: &Args, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
     anyhow::ensure!(options.only_numbers.is_empty() || options.seed.is_some(), "--only with numbers needs --seed");
     let bar = progress_bar(args.format, options.count());
     let parts = listed(&Vec::from_iter(options.parts().iter().map(|part| part.name().to_owned())));
-    announce(
-        &bar,
-        args.format,
-        &format!("Checking simulated clusters in {}: {parts}.", counted(options.count(), "run")),
-    );
+    let mut plan = format!("Checking simulated clusters in {}: {parts}.", counted(options.count(), "run"));
+    if options.is_brief {
+        plan += " This build is unoptimised, so it runs only a fifth of the seeds.";
+    }
+    announce(&bar, args.format, &plan);
     let report = conform::run(&options, stop, || bar.inc(1));
     bar.finish_and_clear();
     let report = report.with_context(|| out_flag(args))?;

@@ -113,3 +113,14 @@ fn a_failed_simulation_shrinks_to_a_few_faults_and_its_command_repeats_it() {
     assert!(again.contains(&"--only"), "{again:?}");
     assert_eq!(report(&again)["runs"], 1);
 }
+
+#[cfg(debug_assertions)]
+#[test]
+fn an_unoptimised_build_runs_a_fifth_of_the_seeds_and_says_so() {
+    let output = conform(&["--skip", "responses,timed,differential,focused,simulations"]);
+    let plan = String::from_utf8(output.stderr).unwrap();
+    assert!(plan.contains("in 1 run: guarantees. This build is unoptimised, so it runs only a fifth"), "{plan}");
+
+    let plan = String::from_utf8(conform(&["--only", "guarantees"]).stderr).unwrap();
+    assert_eq!(plan, "Checking simulated clusters in 2 runs: guarantees.\n");
+}

@@ -73,6 +73,8 @@ pub struct Options {
     pub seed: Option<u64>,
     /// The number of seeds.
     pub seeds: Option<u64>,
+    /// Whether each part runs only a fifth of its default number of seeds, because the build is unoptimised.
+    pub is_brief: bool,
     /// The seed of the timing, if it is not the seed of the clients and faults.
     pub timing: Option<u64>,
     /// Run only part I of N of the seeds.
@@ -134,6 +136,7 @@ impl Options {
     /// The seeds of this shard. `default` is the number of seeds without `--seed` and `--seeds`.
     fn seeds_or(&self, default: u64) -> Vec<u64> {
         let first = self.seed.unwrap_or(1);
+        let default = if self.is_brief { default.div_ceil(5) } else { default };
         let count = self.seeds.unwrap_or(if self.seed.is_some() { 1 } else { default });
         let (shard, of) = self.shard.map_or((1, 1), |(shard, of)| (u64::from(shard), u64::from(of)));
         (first..first.saturating_add(count)).filter(|seed| seed % of == shard % of).collect()
