@@ -7,6 +7,7 @@
 //! [`read_runs`] puts whole runs into memory. [`open_runs`] leaves the events in their files, and reads them again for
 //! each pass.
 
+mod ahead;
 mod lines;
 mod merge;
 mod parts;

@@ -3,11 +3,12 @@
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::path::PathBuf;
+use std::sync::Arc;
 
 use bellwether_trace::Line;
 
-use super::lines::Problem;
-use super::merge::{self, Merge};
+use super::ahead::ReadAhead;
+use super::merge;
 use super::parts::{self, Parts, Source};
 use super::{BadRun, FileSummary, ReadError, RunEvents};
 use crate::hindsight;
@@ -15,7 +16,7 @@ use crate::hindsight;
 /// A well-formed run. Each pass over its events parses them again, so call [`StoredRun::check_reads`] before you trust
 /// what the passes have found.
 pub struct StoredRun {
-    parts: Parts,
+    parts: Arc<Parts>,
     /// The number of events in each file.
     counts: Vec<u64>,
     outline: Vec<(usize, Line)>,
@@ -37,7 +38,7 @@ impl StoredRun {
             }
             position += 1;
         })?;
-        Ok(checked.map(|counts| StoredRun { parts, counts, outline, error: Cell::new(None) }))
+        Ok(checked.map(|counts| StoredRun { parts: Arc::new(parts), counts, outline, error: Cell::new(None) }))
     }
 
     /// Fails if a pass over the events has ended early, because a file could not be read again.
@@ -57,18 +58,9 @@ impl RunEvents for StoredRun {
     }
 
     fn events(&self) -> Box<dyn Iterator<Item = (usize, Cow<'_, Line>)> + '_> {
-        let mut merge = Merge::open(&self.parts.files).map_err(|error| self.error.set(Some(error))).ok();
-        Box::new(std::iter::from_fn(move || {
-            let error = match merge.as_mut()?.problems.pop_first() {
-                None => return merge.as_mut()?.next().map(|(file, line)| (file, Cow::Owned(line))),
-                Some((_, Problem::Unreadable(error))) => error,
-                // The file was well formed when it was opened.
-                Some((_, Problem::Malformed(fault))) => ReadError::Changed { path: fault.file },
-            };
-            self.error.set(Some(error));
-            merge = None;
-            None
-        }))
+        let events = ReadAhead::start(self.parts.clone());
+        let events = events.map_while(|chunk| chunk.map_err(|error| self.error.set(Some(error))).ok()).flatten();
+        Box::new(events.map(|(file, line)| (file, Cow::Owned(line))))
     }
 
     fn outline(&self) -> Box<dyn Iterator<Item = (usize, &Line)> + '_> {
