@@ -48,8 +48,8 @@ pub(crate) struct Files {
     dir_synced: u64,
     /// The epoch checkpoint was written since the last flush.
     epochs_dirty: bool,
-    /// Epochs and the log start, for a checkpoint that must be written before the log grows.
-    epochs_due: Option<(Vec<(i32, i64)>, i64)>,
+    /// Epochs and the log start, for a checkpoint that must be written before the log end moves.
+    deferred_epochs: Option<(Vec<(i32, i64)>, i64)>,
     /// The number of truncations. A flush job that started before the latest truncation says nothing about the current
     /// contents.
     cuts: u64,
@@ -68,7 +68,7 @@ impl Files {
             dir_changes: 1,
             dir_synced: 0,
             epochs_dirty: true,
-            epochs_due: None,
+            deferred_epochs: None,
             cuts: 0,
             failed: false,
         }
@@ -107,7 +107,7 @@ impl Files {
         if self.failed {
             return Err(LogError::Failed);
         }
-        self.write_due_epochs()?;
+        self.write_deferred_epochs()?;
         let rest = batch.bytes.get(stamp.len()..).unwrap_or_default();
         let Some(last) = self.segments.last_mut() else { return Err(LogError::Failed) };
         let position = last.size;
@@ -141,7 +141,7 @@ impl Files {
         if self.failed {
             return Err(LogError::Failed);
         }
-        self.write_due_epochs()?;
+        self.write_deferred_epochs()?;
         if let Some(last) = self.segments.last_mut() {
             last.finish().map_err(LogError::io(&last.path))?;
             // The next start trusts a segment that ends at the recovery point. Since its flush, recovery may have
@@ -164,6 +164,7 @@ impl Files {
         if self.failed {
             return Err(LogError::Failed);
         }
+        self.write_deferred_epochs()?;
         self.cuts += 1;
         let changes = self.dir_changes;
         // Delete from the last segment backwards, so that a crash in between leaves a longer log, never a hole.
@@ -249,7 +250,7 @@ impl Files {
 
     /// Renames the only segment, which is empty, to another base offset, and clears the producer state.
     pub fn restart_at(&mut self, offset: i64) -> Result<(), LogError> {
-        self.write_due_epochs()?;
+        self.write_deferred_epochs()?;
         snapshot::invalidate(&self.dir, ..).map_err(LogError::io(&self.dir))?;
         self.producers = ProducerStates::default();
         let [only] = &mut self.segments[..] else { return Ok(()) };
@@ -261,7 +262,7 @@ impl Files {
 
     /// Renames the last segment, which is empty, to another base offset.
     pub fn rename(&mut self, offset: i64) -> Result<(), LogError> {
-        self.write_due_epochs()?;
+        self.write_deferred_epochs()?;
         if let Some(last) = self.segments.last_mut() {
             last.rename(&self.dir, offset).map_err(LogError::io(&self.dir))?;
             self.dir_changes += 1;
@@ -435,18 +436,18 @@ impl Files {
         let flushes = start > 0 && self.begins_in_gap(start)?;
         let written = checkpoint::write_epochs(&self.dir, entries, flushes);
         written.map_err(LogError::io(&self.dir.join(checkpoint::EPOCHS)))?;
-        self.epochs_due = None;
+        self.deferred_epochs = None;
         Ok(())
     }
 
-    /// Like [`Files::write_epochs`], if the checkpoint differs only by epochs that begin at or above the log end. Each
-    /// start drops those again, so the write can wait until the log grows. Mostly a new leader epoch replaces it first.
-    pub fn write_epochs_before_growth(&mut self, entries: &[(i32, i64)], start: i64) {
-        self.epochs_due = Some((entries.to_vec(), start));
+    /// Puts off a write of the checkpoint until the log end moves. Until then, each start drops an epoch that begins at
+    /// the log end. The write is usually saved, because a new leader epoch rewrites the file first.
+    pub fn defer_epochs(&mut self, entries: &[(i32, i64)], start: i64) {
+        self.deferred_epochs = Some((entries.to_vec(), start));
     }
 
-    fn write_due_epochs(&mut self) -> Result<(), LogError> {
-        self.epochs_due.clone().map_or(Ok(()), |(entries, start)| self.write_epochs(&entries, start))
+    fn write_deferred_epochs(&mut self) -> Result<(), LogError> {
+        self.deferred_epochs.clone().map_or(Ok(()), |(entries, start)| self.write_epochs(&entries, start))
     }
 
     fn begins_in_gap(&self, start: i64) -> Result<bool, LogError> {

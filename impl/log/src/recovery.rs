@@ -123,10 +123,11 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
     files.load_producers(end)?;
     let before = checkpointed.entries().to_vec();
     let epochs = epochs(&files, &scan, checkpointed, start, end)?;
-    // The next start may read fewer batches, and would then trust a wrong checkpoint.
     match before.strip_prefix(epochs.as_slice()) {
         Some([]) => {}
-        Some([(_, begins), ..]) if *begins >= end => files.write_epochs_before_growth(&epochs, start),
+        // The checkpoint has only one epoch too many, which wrote nothing.
+        Some([(_, epoch_start)]) if *epoch_start == end => files.defer_epochs(&epochs, start),
+        // The next start may read fewer batches, and would then trust the wrong checkpoint.
         _ => files.write_epochs(&epochs, start)?,
     }
     let producers = files.producers().clone();

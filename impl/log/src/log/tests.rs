@@ -427,6 +427,19 @@ fn an_epoch_without_records_leaves_the_checkpoint_only_when_the_log_grows() {
 }
 
 #[test]
+fn an_epoch_without_records_leaves_the_checkpoint_when_the_log_is_truncated() {
+    let dir = dir();
+    let (mut log, _) = open(&dir);
+    log.append(&batch(1, 0, 0), 0, 0).expect("appends");
+    log.append(&batch(1, 0, 0), 1, 0).expect("appends");
+    log.set_epochs(&[(0, 0), (5, 2)]).expect("written");
+    log.close().expect("closes");
+
+    open(&dir).0.truncate(1).expect("truncates");
+    assert_eq!(fs::read_to_string(dir.path().join("leader-epoch-checkpoint")).expect("reads"), "0\n1\n0 0\n");
+}
+
+#[test]
 fn a_new_epoch_after_a_restart_stays_in_the_checkpoint_when_the_log_grows() {
     let dir = dir();
     let (mut log, _) = open(&dir);
