@@ -121,7 +121,7 @@ impl Requests {
     }
 
     /// Whether nothing may hold back or change the requests of this sender: no sweep, no fault and no start-up.
-    fn lets_pass(&self, node: NodeId, api: ApiKey, client_id: &str) -> bool {
+    fn cannot_interfere(&self, node: NodeId, api: ApiKey, client_id: &str) -> bool {
         let may_apply = |armed: &Arc<Armed>| armed.fault.selector.matches_sender(node, api, client_id);
         !*self.are_held.borrow() && self.schedule.lock().is_none() && !self.faults.lock().iter().any(may_apply)
     }

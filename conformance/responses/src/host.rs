@@ -20,7 +20,7 @@ pub enum Call {
 }
 
 /// What the player does without waiting for a result. The simulation does it before the player's next call, which saves
-/// a change of threads.
+/// a thread switch. What is queued after the last call is dropped, together with all connections.
 pub enum Queued {
     Write(usize, Vec<u8>),
     Close(usize),

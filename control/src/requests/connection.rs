@@ -57,7 +57,7 @@ struct InFlight {
 }
 
 /// A write in flight that repeats an earlier one, and that no fault applies to.
-struct Passing {
+struct RepeatInFlight {
     connection: Arc<Connection>,
     repeat: Repeat,
     frame: Bytes,
@@ -78,12 +78,15 @@ impl ConnectionTap for ConnectionHook {
         let Connection { requests, node, throttled, first_writes, open } = &*self.0;
         let (first, records) = first_writes.lock().repeated_by(request)?;
         let is_held = open.0.is_abandoned() || !throttled.lock().muted.is_empty();
-        if is_held || !requests.lets_pass(*node, request.api_key, request.client_id.as_deref().unwrap_or_default()) {
+        if is_held
+            || !requests.cannot_interfere(*node, request.api_key, request.client_id.as_deref().unwrap_or_default())
+        {
             return None;
         }
         let repeat = Repeat::begin(requests, first, records);
-        let mut passing = Passing { connection: self.0.clone(), repeat, frame: frame.clone(), has_ended: false };
-        Some(Box::new(move |reply| passing.end(reply)))
+        let mut in_flight =
+            RepeatInFlight { connection: self.0.clone(), repeat, frame: frame.clone(), has_ended: false };
+        Some(Box::new(move |reply| in_flight.end(reply)))
     }
 
     fn request<'a>(&'a mut self, frame: Bytes, topic_name: TopicName<'a>) -> Step<'a, Tapped> {
@@ -114,7 +117,7 @@ impl ConnectionTap for ConnectionHook {
     }
 }
 
-impl Passing {
+impl RepeatInFlight {
     fn end(&mut self, reply: &Reply) {
         self.has_ended = true;
         if self.repeat.record_if_accepted(&self.connection.requests, reply) {
@@ -125,12 +128,12 @@ impl Passing {
         let topic_name = |_| Some(self.repeat.topic().to_owned());
         let mut in_flight = InFlight::new(self.connection.clone(), request, &topic_name, self.repeat.arrival);
         (in_flight.forwarded, in_flight.record.summary.is_in_doubt) = (true, true);
-        // Without a fault, nothing holds a reply back.
+        // This only records the write. Without a fault, `after` neither waits nor changes the reply.
         in_flight.after(reply.clone(), Next::AsUsual).now_or_never();
     }
 }
 
-impl Drop for Passing {
+impl Drop for RepeatInFlight {
     fn drop(&mut self) {
         if !self.has_ended {
             self.end(&Reply::Close);

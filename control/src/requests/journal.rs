@@ -18,7 +18,7 @@ const WITH_FAULT: usize = 200;
 pub(super) const LISTED: usize = 16;
 /// Characters that are kept of a name. Every valid topic name fits.
 const LONGEST_NAME: usize = 255;
-/// Number of keys in each map of [`Counters`]. Further keys are not counted.
+/// Number of keys in each outer map of [`Counters`]. Further keys are not counted.
 const SERIES: usize = 10_000;
 
 /// A request in the log.

@@ -12,7 +12,7 @@ use bytes::Bytes;
 
 use super::Requests;
 use super::journal::{Entry, Journal, LISTED, LoggedPartition, LoggedRequest, Outcome, TopicCounters, shortened};
-use crate::clock::since_1970;
+use crate::clock::{now_ms, since_1970};
 use crate::names::{api_name, error_name};
 use crate::summary::{ConnectionState, PartitionSummary, RequestSummary, key_in, names_by_id};
 
@@ -43,11 +43,15 @@ impl Arrival {
         self.since_1970.as_millis() as u64
     }
 
-    /// The milliseconds that the request has taken, and the time now in milliseconds since 1970.
-    pub(super) fn end(&self) -> (f64, u64) {
-        let now = since_1970();
-        (now.saturating_sub(self.since_1970).as_micros() as u64 as f64 / 1e3, now.as_millis() as u64)
+    /// How long before this time since 1970 it was.
+    pub(super) fn age_at(&self, now: Duration) -> Duration {
+        now.saturating_sub(self.since_1970)
     }
+}
+
+/// Milliseconds, with three decimal places.
+pub(super) fn in_ms(duration: Duration) -> f64 {
+    duration.as_micros() as u64 as f64 / 1e3
 }
 
 /// A request's log entry. It goes into the journal when it is dropped, so a request whose connection ends is logged
@@ -90,7 +94,9 @@ impl Record {
             outcome: Outcome::Closed,
         };
         let summary = RequestSummary::of(request, parts, connection_state);
-        Record { entry, summary, traffic: Vec::new(), requests, arrival, began: Instant::now() }
+        // A fetch may wait for long, so it is timed by a clock that cannot jump.
+        let began = Instant::now().checked_sub(arrival.age_at(since_1970())).unwrap_or_else(Instant::now);
+        Record { entry, summary, traffic: Vec::new(), requests, arrival, began }
     }
 
     /// Notes that the request has arrived.
@@ -174,9 +180,8 @@ impl Drop for Record {
     fn drop(&mut self) {
         let is_fetch = self.summary.api == ApiKey::Fetch;
         let rows = self.summary.rows.values().filter(|row| !is_fetch || row.stored.is_some());
-        let (duration_ms, now_ms) = self.arrival.end();
         let entry = LoggedRequest {
-            duration_ms,
+            duration_ms: in_ms(self.began.elapsed()),
             partitions: rows.take(LISTED).map(logged).collect(),
             fault: self.entry.fault.filter(|id| *id != super::SWEEP_FAULT),
             client_id: take(&mut self.entry.client_id),
@@ -188,7 +193,7 @@ impl Drop for Record {
         };
         let mut journal = self.requests.journal.lock();
         if journal.resets == self.arrival.resets {
-            journal.note_end(&entry.client_id, &self.summary, now_ms);
+            journal.note_end(&entry.client_id, &self.summary, now_ms());
             journal.timeline.request(&entry, &self.summary);
             let traffic = self.traffic.iter().map(|(topic, traffic)| (topic.as_str(), *traffic));
             journal.record(Entry::Whole(Box::new(entry)), traffic);

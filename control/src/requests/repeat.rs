@@ -15,7 +15,8 @@ use parking_lot::Mutex;
 
 use super::Requests;
 use super::journal::{Entry, LoggedRequest, Outcome, RepeatEntry, TopicCounters};
-use super::record::{Arrival, Record, logged};
+use super::record::{Arrival, Record, in_ms, logged};
+use crate::clock::since_1970;
 use crate::summary::{LONGEST_TOPIC, RequestSummary};
 
 /// The most first writes that a connection keeps. Each of its writes is compared with them.
@@ -26,8 +27,8 @@ const KEPT: usize = 128;
 pub(super) struct FirstWrites {
     /// The latest first.
     kept: VecDeque<Arc<FirstWrite>>,
-    /// Whether a write has repeated none of them, so that the next successful one is worth keeping.
-    lacks_one: bool,
+    /// Whether a write was not found among them. Only then is the next successful write kept.
+    has_missed: bool,
 }
 
 /// A successful write to one partition.
@@ -38,7 +39,7 @@ pub(super) struct FirstWrite {
     topic: String,
     partition: i32,
     acks: Option<i64>,
-    /// It has a batch only while a repeat is recorded.
+    /// The summary holds a batch only while a repeat is recorded.
     summary: Mutex<RequestSummary>,
 }
 
@@ -53,10 +54,10 @@ impl FirstWrites {
     /// Keeps a request that has ended, if it is a successful write to one partition.
     pub(super) fn keep(&mut self, Record { entry, summary, .. }: &Record) {
         let has_succeeded = (summary.took_effect || entry.outcome == Outcome::OneWay) && entry.errors.is_empty();
-        let is_single = summary.api == ApiKey::Produce && summary.rows.len() == 1;
+        let is_single = summary.api == ApiKey::Produce && summary.rows.len() == 1 && summary.topics.len() == 1;
         // The log entry has shortened copies of longer names, which cannot be compared.
         let has_short_names = summary.transaction.iter().chain([&summary.client]).all(|id| id.len() <= LONGEST_TOPIC);
-        if !self.lacks_one || !has_succeeded || !is_single || !has_short_names || entry.has_fault() {
+        if !self.has_missed || !has_succeeded || !is_single || !has_short_names || entry.has_fault() {
             return;
         }
         let Some(((topic_id, ..), row)) = summary.rows.first_key_value().filter(|(_, row)| !row.topic.is_empty())
@@ -65,7 +66,7 @@ impl FirstWrites {
         };
         let mut summary = summary.clone();
         summary.rows.values_mut().for_each(|row| row.batches.clear());
-        self.lacks_one = false;
+        self.has_missed = false;
         self.kept.truncate(KEPT - 1);
         self.kept.push_front(Arc::new(FirstWrite {
             entry: Arc::new(LoggedRequest { partitions: vec![logged(row)], ..entry.clone() }),
@@ -91,7 +92,7 @@ impl FirstWrites {
                 && first.entry.transactional_id.as_deref() == body.transactional_id.as_ref().map(|id| id.as_str())
         };
         let first = self.kept.iter().find(is_repeated);
-        self.lacks_one |= first.is_none();
+        self.has_missed |= first.is_none();
         Some((first?.clone(), partition.records.clone()?))
     }
 }
@@ -102,10 +103,9 @@ impl Repeat {
         let mut journal = requests.journal.lock();
         let arrival = Arrival::now(&journal);
         let summary = first.summary.lock();
-        // The activity counts in milliseconds, so it would not change.
-        let follows_at_once =
-            journal.last_repeat_of(&first.entry).is_some_and(|last| last.time_ms == arrival.time_ms());
-        if !follows_at_once {
+        // The activity only has times in milliseconds, so a second write in the same millisecond adds nothing to it.
+        let is_in_same_ms = journal.last_repeat_of(&first.entry).is_some_and(|last| last.time_ms == arrival.time_ms());
+        if !is_in_same_ms {
             journal.activity.note_client(&summary, arrival.time_ms());
         }
         requests.observer.begin(&summary);
@@ -133,11 +133,12 @@ impl Repeat {
         true
     }
 
-    /// `offset` is that of the first record, which no response tells with acks=0.
+    /// `offset` is that of the first record. It is unknown with acks=0.
     fn record(&self, requests: &Requests, offset: Option<i64>) {
         let FirstWrite { entry, topic, summary, .. } = &*self.first;
         let time_ms = self.arrival.time_ms();
-        let (duration_ms, ended_ms) = self.arrival.end();
+        let now = since_1970();
+        let (duration_ms, ended_ms) = (in_ms(self.arrival.age_at(now)), now.as_millis() as u64);
         let traffic = TopicCounters::of_write(&self.records);
         let stored = offset.map(|first| (first, first.saturating_add_unsigned(traffic.messages_in)));
         let mut journal = requests.journal.lock();
@@ -149,8 +150,8 @@ impl Repeat {
             row.batches.push(self.records.clone());
             row.stored = stored;
         }
-        let follows_at_once = journal.last_repeat_of(entry).is_some_and(|last| last.ended_ms == ended_ms);
-        if !follows_at_once {
+        let is_in_same_ms = journal.last_repeat_of(entry).is_some_and(|last| last.ended_ms == ended_ms);
+        if !is_in_same_ms {
             if stored.is_some() {
                 journal.activity.refusals.overcome(&summary, topic);
             }

@@ -73,7 +73,7 @@ fn notify(metadata: &Metadata, MetadataChanges { partitions, mut topics, resourc
             metadata.replicas.apply(&metadata.image, Some(&partitions));
         };
         // Heartbeats must not wait while files are created and deleted, or a broker that gets a topic of fifty
-        // partitions would be considered dead. A few logs in memory take less time than a change of threads.
+        // partitions would be considered dead. A few logs in memory take less time than a thread switch.
         let is_quick = metadata.runtime.config.log_dir.is_none() && topics.len() + partitions.len() <= FEW_CHANGES;
         if is_quick { apply() } else { task::block_in_place(apply) }
     }

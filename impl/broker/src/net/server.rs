@@ -343,6 +343,7 @@ async fn read_requests<S: Service>(
                 let mut tap = tap.as_deref_mut().filter(|_| overlap != Overlap::Peers);
                 let onlooker = tap.as_mut().and_then(|tap| tap.let_pass(&request, &frame));
                 match tap.filter(|_| onlooker.is_none()) {
+                    // There is no tap, or it only looks on.
                     None => {
                         let (mut context, body) = RequestContext::new(request, Some(frame), session.clone());
                         context.takes_regions = is_plain && onlooker.is_none();

@@ -112,14 +112,16 @@ fn still_subscribed(member: &Subscriber<'_>) -> impl Iterator<Item = (Uuid, i32)
 
 /// Marks a partition as taken, and returns whether it was free.
 fn take(free: &mut Free, (topic, index): (Uuid, i32)) -> bool {
-    free.get_mut(&topic).and_then(|indexes| indexes.get_mut(index as usize)).is_some_and(std::mem::take)
+    let is_free = free.get_mut(&topic).and_then(|indexes| indexes.get_mut(index as usize));
+    is_free.is_some_and(|is_free| std::mem::replace(is_free, false))
 }
 
 /// Gives each free partition to the subscriber that has the fewest. Topics with few subscribers come first.
 fn give_out(free: &Free, members: &[Subscriber<'_>], targets: &mut [Partitions]) {
     let readers = |topic: &Uuid| members.iter().filter(|member| member.topics.contains(topic)).count();
     let with_free = free.iter().filter(|(_, is_free)| is_free.contains(&true));
-    for ((_, topic), is_free) in with_free.map(|(topic, is_free)| ((readers(topic), *topic), is_free)).into_map() {
+    let by_readers = with_free.map(|(topic, is_free)| ((readers(topic), *topic), is_free)).into_map();
+    for ((_, topic), is_free) in by_readers {
         let subscribers = members.iter().zip(&*targets).enumerate().filter(|(_, (one, _))| one.topics.contains(&topic));
         let mut loads = BinaryHeap::from_iter(subscribers.map(|(place, (_, target))| Reverse((target.len(), place))));
         for (index, _) in (0..).zip(is_free).filter(|(_, is_free)| **is_free) {

@@ -183,6 +183,7 @@ impl GroupCoordinator {
     }
 
     /// Writes the target assignment of a new group epoch for all members. Returns the target of the reporting member.
+    /// The working copy keeps its old targets, because changing them would copy them all.
     fn update_targets(
         &self,
         at: &StepContext<'_>,
