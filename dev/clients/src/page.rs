@@ -18,11 +18,6 @@ impl Entry {
     pub(crate) fn judged(client: &str, case: &str, passed: bool) -> Entry {
         Entry::new(client, case, if passed { "ok" } else { "**FAILED**" })
     }
-
-    /// The result of a test with one case, in which this many members exited with an error.
-    pub(crate) fn with_exits(client: &str, exits: usize, passed: bool) -> Entry {
-        Entry::judged(client, &if exits == 0 { String::new() } else { format!("exits: {exits}") }, passed)
-    }
 }
 
 /// The parameters and the results of all tests. A test without entries did not run.
@@ -56,7 +51,7 @@ impl Page {
                       A group reads 12,000 records (4,500 with `--ci`).";
         let transactions = format!(
             "Members, leaders and coordinators are killed {kills} times, and every input must count exactly once. A member\n\
-             that exits with a fatal error is replaced."
+             that exits with a fatal error, as some clients do in a failover, is replaced."
         );
         let shares =
             format!("Members, leaders and coordinators are killed {kills} times, and every record must be accepted.");
@@ -86,14 +81,12 @@ impl Page {
 
     fn versions_and_traces(&self) -> String {
         let traces: Vec<_> = self.runs.iter().filter_map(|run| run.trace.as_ref()).collect();
-        let events: Vec<u64> = traces.iter().filter_map(|trace| trace.as_ref().ok().copied()).collect();
+        let accepted = traces.iter().filter(|trace| trace.is_ok()).count();
         let mut text = format!(
             "## Versions and traces\n\n\
-             The brokers' traces were checked in {} of {} runs. The model accepted {}, with {} events.\n\n",
+             The brokers' traces were checked in {} of {} runs, and the model accepted {accepted}.\n\n",
             traces.len(),
             self.runs.len(),
-            events.len(),
-            events.iter().sum::<u64>(),
         );
         let versions = self.runs.iter().filter(|run| !run.versions.is_empty()).map(|run| (&run.versions, ()));
         text.extend(grouped(versions).into_iter().map(|(versions, _)| item(versions)));
@@ -151,6 +144,6 @@ mod tests {
         let run = |trace| Summary { name: "a".into(), versions: "a 1".into(), failure: None, trace, seconds: 0.0 };
         let runs = [Some(Ok(7)), Some(Err("no".into())), None].map(run).into();
         let text = Page { runs, ..Page::default() }.markdown();
-        assert!(text.ends_with("checked in 2 of 3 runs. The model accepted 1, with 7 events.\n\n- a 1\n"), "{text}");
+        assert!(text.ends_with("checked in 2 of 3 runs, and the model accepted 1.\n\n- a 1\n"), "{text}");
     }
 }

@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use anyhow::{Context as _, bail};
 use bellwether_kafka::Kafka;
@@ -92,13 +92,13 @@ pub(crate) fn check(
             runs: table::runs(&rows, &groups, &others),
         };
         let results = guarantees::markdown(&claims) + &page.markdown() + &table::failures(&rows, &groups, &others);
-        std::fs::write(out, heading(begun.elapsed())? + &results).with_context(|| out.display().to_string())?;
+        std::fs::write(out, heading()? + &results).with_context(|| out.display().to_string())?;
     }
     Ok(rows.iter().all(Row::good) && groups.iter().all(GroupRow::good) && others.iter().all(Summary::good))
 }
 
-/// The head of the file: date, machine and number of records.
-fn heading(took: Duration) -> anyhow::Result<String> {
+/// The head of the file: the set-up, the command, the date and the machine.
+fn heading() -> anyhow::Result<String> {
     let output_of = |program: &str, arguments: &[&str]| -> anyhow::Result<String> {
         let output = Command::new(program).args(arguments).output().with_context(|| program.to_string())?;
         Ok(String::from_utf8_lossy(&output.stdout).trim().to_string())
@@ -110,14 +110,11 @@ fn heading(took: Duration) -> anyhow::Result<String> {
         "We test nine clients against our broker, two of them in two versions, and also Kafka Streams. A controller and three\n\
          brokers run as separate processes with their data on disk, and each kill is a SIGKILL. Topics have 6 partitions,\n\
          replication factor 3 and min.insync.replicas=2. [The tests' README](../tests/clients/README.md) has the method.\n\n\
-         `cargo xtask clients {}` generated this page on {} at revision {},\n\
-         on {} {} with {cores} cores, in {:.0} s. The command also prints each run's counts, times and errors.\n",
+         `cargo xtask clients {}` generated this page on {}, on {} {} with {cores} cores.\n",
         std::env::args().skip(1).collect::<Vec<_>>().join(" "),
         output_of("date", &["-u", "+%Y-%m-%d"])?,
-        output_of("git", &["-C", env!("CARGO_MANIFEST_DIR"), "rev-parse", "--short", "HEAD"])?,
         output_of("uname", &["-s"])?,
         output_of("uname", &["-m"])?,
-        took.as_secs_f64(),
     );
     Ok(text)
 }

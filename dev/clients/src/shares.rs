@@ -99,7 +99,7 @@ impl<'a> Run<'a> {
         let line = format!("| {client} | {kills} | {counts} | {exits} | {:.1} |", longest_pause.as_secs_f64());
         let (name, seconds) = (format!("{client}, share group"), begun.elapsed().as_secs_f64());
         let summary = Summary { name, versions, failure: outcome.err(), trace, seconds };
-        Ok(Row { line, entry: Entry::with_exits(client, exits, summary.good()), summary })
+        Ok(Row { line, entry: Entry::judged(client, "", summary.good()), summary })
     }
 
     async fn run(&mut self, cluster: &mut Cluster, kills: usize) -> anyhow::Result<Counts> {

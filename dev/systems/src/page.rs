@@ -1,4 +1,4 @@
-//! The page of results: a table of counts, and for each system its problems and the checks that were not judged.
+//! The page of results: a table of counts, and the problems of each system that has any.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -7,18 +7,18 @@ use serde_json::Value;
 
 use crate::system::System;
 
-/// The most characters that the page shows of a problem or a reason.
+/// The most characters that the page shows of a problem.
 const WIDTH: usize = 260;
 
 const HEAD: &str = "\
 # Real systems
 
-These are the results of [the conformance suite](your-cluster.md) on systems that speak Kafka's protocol. Each system ran
-once, with three brokers on one machine and its default settings, so a pass shows nothing beyond that run. kfake and
+Each system ran [the conformance suite](your-cluster.md) once, with three brokers on one machine and its default settings,
+so a pass shows nothing beyond that run. Brokers of Apache Kafka and of Bellwether were also killed and paused. kfake and
 librdkafka's mock cluster are test doubles in one process, and do not claim to keep all of Kafka's guarantees.
 
-| system | passed | failed | not offered | not run | kills and pauses | acks=1 records lost (allowed) |
-|---|--:|--:|--:|--:|---|---|
+| system | passed | failed | not offered | not run |
+|---|--:|--:|--:|--:|
 ";
 
 const NOTES: &str = "\
@@ -33,12 +33,12 @@ librdkafka's mock cluster fails `histories.requests.consumer-group` in some runs
 epoch. When that member joins again, the mock leaves out an assignment that it has sent before, so nobody reads those partitions
 (`rd_kafka_mock_cgrp_consumer_member_next_assignment`).
 
-`cargo xtask systems --out docs/systems.md` writes this page, and needs a JDK, Maven, Go and Python 3. `--reports DIR` keeps
-the result of each check and the history of each problem. Nisshi 0.8.1 is missing because it needs Rust 1.96, and we used 1.95.
-";
+With Kafka's defaults, `guarantees.retention.time` takes too long for these runs. Nisshi 0.8.1 is missing because it needs
+Rust 1.96, and we used 1.95.
 
-/// The reason that the page gives for all scripts that ended early, whatever their step.
-const HARMLESS: &str = "a harmless difference ended the script";
+`cargo xtask systems --out docs/systems.md` writes this page, and needs a JDK, Maven, Go and Python 3. `--reports DIR` keeps
+each report, which says why a check was not offered or not run.
+";
 
 pub fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
@@ -62,19 +62,12 @@ pub fn page(results: &[(&System, Value)]) -> String {
     let mut out = HEAD.to_owned();
     for (system, report) in results {
         let counts = RESULTS.map(|result| with_result(report, result).count().to_string()).join(" | ");
-        let faults =
-            of_nodes(report, |nodes| format!("{} and {}", nodes["faults"]["kills"], nodes["faults"]["pauses"]));
-        let lost = of_nodes(report, |nodes| format!("{} of {}", nodes["lost_acks_1"], nodes["acknowledged_acks_1"]));
-        let _ = writeln!(out, "| {} | {counts} | {faults} | {lost} |", system.title);
+        let _ = writeln!(out, "| {} | {counts} |", system.title);
     }
-    for (system, report) in results {
-        let _ = write!(out, "\n## {}\n{}{}", system.title, problems(report), reasons(report));
+    for (system, report) in results.iter().filter(|(_, report)| !list(&report["problems"]).is_empty()) {
+        let _ = write!(out, "\n## {}\n{}", system.title, problems(report));
     }
     format!("{out}\n{NOTES}")
-}
-
-fn of_nodes(report: &Value, cell: impl Fn(&Value) -> String) -> String {
-    list(&report["histories"]).iter().find(|history| history["id"] == "histories.nodes").map_or("–".into(), cell)
 }
 
 /// A list for each severity, worst first. Differences of responses are only counted, with their scripts.
@@ -99,26 +92,6 @@ fn described(problem: &Value) -> String {
         ["failed", "blocked"].map(|key| Vec::from_iter(list(&problem[key]).iter().map(quoted)).join(", "));
     let blocked = if blocked.is_empty() { blocked } else { format!(" (could not run: {blocked})") };
     item(&format!("{failed}: {}{blocked}", escaped(text(&problem["example"]["what"]))))
-}
-
-/// Why checks were not offered or not run, unless a problem has stopped them.
-fn reasons(report: &Value) -> String {
-    let mut reasons: Vec<(&str, Vec<String>)> = Vec::new();
-    let checks = with_result(report, "not-offered").chain(with_result(report, "not-run"));
-    for check in checks.filter(|check| check["blocked_by"].is_null()) {
-        let (why, id) = (text(&check["why"]), quoted(&check["name"]));
-        let why = if why.contains(HARMLESS) { HARMLESS } else { why };
-        match reasons.iter_mut().find(|(known, _)| *known == why) {
-            Some((_, ids)) => ids.push(id),
-            None => reasons.push((why, vec![id])),
-        }
-    }
-    let line = |(why, ids): (&str, Vec<String>)| {
-        let checks = if ids.len() > 3 { format!("{} and {} more", ids[0], ids.len() - 1) } else { ids.join(", ") };
-        item(&format!("{checks}: {}", escaped(why)))
-    };
-    let lines: String = reasons.into_iter().map(line).collect();
-    if lines.is_empty() { lines } else { format!("\nNot offered or not run:\n\n{lines}") }
 }
 
 fn quoted(name: &Value) -> String {

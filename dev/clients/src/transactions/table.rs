@@ -21,7 +21,7 @@ pub(crate) struct Row {
 
 impl Row {
     pub(crate) fn entry(&self) -> Entry {
-        Entry::with_exits(self.client, self.progress.exits, self.summary().good())
+        Entry::judged(self.client, "", self.summary().good())
     }
 
     pub(crate) fn summary(&self) -> Summary {
