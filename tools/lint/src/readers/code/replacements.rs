@@ -1,7 +1,15 @@
 //! Reports what replaces or changes the producer that a framework builds from the application's files.
 //!
 //! Those files decide acks only if nothing else does. Spring Boot builds no producer beside another bean of that type,
-//! and each framework lets code change the settings that it has read.
+//! and each framework lets code change the settings that it has read. So these make the producer unread:
+//!
+//! - a producer factory or template in XML, Groovy or Scala, or in a bean that another library builds;
+//! - a customizer, `updateConfigs`, a template's overrides or an `@Identifier` map, with settings that cannot be
+//!   followed;
+//! - a class that implements or replaces the framework's factory;
+//! - an `@ImportResource` or `@PropertySource` whose file the repository lacks;
+//! - the exclusion of `KafkaAutoConfiguration`, without a factory in the code;
+//! - a foreign starter for Spring Boot that is named after Kafka.
 
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
