@@ -1,6 +1,8 @@
-//! Generates the JSON Schema of a trace's lines from the events, and from that schema the page of their fields.
+//! Generates the JSON Schema of a trace's lines from the events, and from that schema the page of the fields of
+//! the header and the events of replication.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
@@ -53,12 +55,22 @@ fn schema() -> Value {
     schema
 }
 
-const HEAD: &str = "# The fields of a trace
+const HEAD: &str = r#"# The fields of a trace
 
-This page and [the JSON Schema](trace.schema.json) are generated from the events. [Traces](traces.md) explains the files,
-and what the oracle demands of the order of events. Each event also has the fields `n`, `s`, `l` and `e`. A field that is
-marked *optional* may be left out if it is false, zero, empty or null, or has the default that its row names.
-";
+This page lists the header and the events of replication. [Traces](traces.md) explains the files, and what the oracle
+demands of the order of events. Each event also has the fields `n`, `s`, `l` and `e`. A field that is marked *optional*
+may be left out if it is false, zero, empty or null, or has the default that its row names.
+
+[The JSON Schema](trace.schema.json) describes all events in the same way. Both are generated from the code. In the
+folder `specs`, this command prints the description and the fields of `txn-end`:
+
+```sh
+jq '."$defs" as $d | $d.Line.oneOf[] | select(.properties.e.const == "txn-end") | ., $d[."$ref"[8:] // empty]' trace.schema.json
+```
+"#;
+
+/// The enum `Event` begins with the events of replication, and this is the first event after them.
+const FIRST_AFTER_REPLICATION: &str = "group-load";
 
 fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
@@ -133,23 +145,35 @@ fn write_section(out: &mut String, title: &str, text: &str, schema: &Value) {
     }
 }
 
+/// Adds the names of the types to which a schema refers, directly or through other types.
+fn add_referred<'a>(names: &mut BTreeSet<&'a str>, schema: &'a Value, types: &'a Value) {
+    if let Some(name) = referred(schema)
+        && names.insert(name)
+    {
+        add_referred(names, &types[name], types);
+    }
+    for part in items(schema).chain(fields(schema).map(|(_, part)| part)) {
+        add_referred(names, part, types);
+    }
+}
+
 fn page(schema: &Value) -> String {
-    let (types, mut events, mut others) = (&schema["$defs"], String::new(), String::new());
-    write_section(&mut events, "The header", &description(&types["Header"]), &types["Header"]);
+    let (types, mut used, mut out) = (&schema["$defs"], BTreeSet::new(), format!("{HEAD}\n## Events\n"));
+    write_section(&mut out, "The header", &description(&types["Header"]), &types["Header"]);
+    add_referred(&mut used, &types["Header"], types);
     for event in items(&types["Line"]["oneOf"]) {
-        let content = referred(event).map_or(event, |name| &types[name]);
         let name = event["properties"]["e"]["const"].as_str().unwrap();
-        write_section(&mut events, &format!("`{name}`"), &description(event), content);
-    }
-    let all = schema.to_string();
-    for (name, content) in fields(types) {
-        let as_event = items(&types["Line"]["oneOf"]).filter(|event| referred(event) == Some(name)).count();
-        let is_type_of_a_field = all.matches(&format!("#/$defs/{name}\"")).count() > as_event;
-        if is_type_of_a_field && !["Header", "Line"].contains(&name.as_str()) {
-            write_section(&mut others, name, &description(content), content);
+        if name == FIRST_AFTER_REPLICATION {
+            break;
         }
+        write_section(&mut out, &format!("`{name}`"), &description(event), event);
+        add_referred(&mut used, event, types);
     }
-    format!("{HEAD}\n## Events\n{events}\n## Types\n{others}")
+    out.push_str("\n## Types\n");
+    for name in used {
+        write_section(&mut out, name, &description(&types[name]), &types[name]);
+    }
+    out
 }
 
 #[test]
