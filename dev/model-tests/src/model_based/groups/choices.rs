@@ -1,4 +1,18 @@
 //! Chooses paths: at random, or up to a step that a rule forbids.
+//!
+//! The replay in our coordinator has these limits (the deviation `trace.groups`):
+//!
+//! - The KIP-848 target assignment is the one that `uniform` chooses.
+//! - No session ends while its member's late SyncGroup waits, and that response counts for the displaced request
+//!   (`model.groups-late-sync`).
+//! - No client fetches an offset while a loaded log is uncommitted (`broker.coordinator-reads-wait`).
+//! - One extra offset never expires, so that the group is not deleted (`model.groups-never-deleted`).
+//! - If a heartbeat reports no partitions, the response may omit the assignment.
+//! - A coordinator is deposed only once the group has had its first epoch or generation.
+//! - A JoinGroup names a generation only if its client has missed one.
+//! - Timers fire when the path says so, and the sizes of batches are not compared.
+//! - Without `member.instance-unreleased`, no static member replaces itself unchanged.
+//! - No client commits during a rebalance, so a scenario test covers `offsets.commit-completing`.
 
 use std::cmp::Reverse;
 
@@ -124,7 +138,7 @@ fn weight(step: &Step) -> usize {
     }
 }
 
-/// Whether the core can take this step after the path. The deviation `trace.groups` lists the same cases.
+/// Whether the core can take this step after the path.
 pub(crate) fn is_replayable(path: &Path, step: &Step) -> bool {
     let (state, config) = (&step.before, &path.model.config);
     match step.action {

@@ -1,4 +1,18 @@
-//! The choices of the model that the core does not have. The deviation `trace.quorum-paths` lists them.
+//! The choices of the model that the core does not have (the deviation `trace.quorum-paths`).
+//!
+//! When the core takes a step without a timeout, the path takes that step next. The paths leave out these steps:
+//!
+//! - The only voter resigns, or ignores all elections. The core ignores fewer (`broker.foreign-elections`).
+//! - A controller becomes active during a change of voters.
+//! - A leader adds a voter that has not caught up, or commits by the new voters before it has flushed the change.
+//! - A leader lowers a replica's offset for a late fetch, or keeps that of a replaced disk.
+//! - A leader responds to the fetch that commits its removal, or a resigned leader refuses a pre-vote for its log. The
+//!   core resigns or retires first.
+//! - A node has two requests in flight to a voter, or counts a grant from an earlier round.
+//! - A follower refuses a pre-vote after a late or rejected response, or EndQuorumEpoch. The core may grant it.
+//! - A follower takes a snapshot, or stops standing, by a high watermark that it has just learned. The core learns it
+//!   later.
+//! - A node learns of a leader from a granted pre-vote (`broker.granted-pre-vote`).
 
 use bellwether_model::quorum::state::{Body, Message, Node};
 use bellwether_model::quorum::{Action, State};

@@ -1,4 +1,17 @@
 //! Chooses paths: at random, or up to a step that a rule forbids.
+//!
+//! The paths leave out some of the model's choices (the deviation `trace.transaction-paths`):
+//!
+//! - Without the key `offset-commits`, they avoid late offset commits (`model.txn-late-offsets`).
+//! - The coordinator's log has two replicas, so a record that a successor has loaded is never lost, and a lost one
+//!   never returns. An abort after a timeout is never lost.
+//! - While markers are being written, a stale AddPartitionsToTxn or EndTxn may get CONCURRENT_TRANSACTIONS, as in Kafka
+//!   4.1. The core must give the model's refusal afterwards.
+//! - The model has no sequence numbers, so no record is refused as out of order.
+//! - A record that must wait for the coordinator is sent only as a late message.
+//! - Only the first producer id runs out of epochs.
+//! - A transaction without partitions is completed in the step after its abort.
+//! - Only the coordinator's partition changes its leader, and every other append is committed at once.
 
 use bellwether_model::transactions::facts::{Appended, Fact};
 use bellwether_model::transactions::scopes::{BASE, deposed};
