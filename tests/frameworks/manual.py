@@ -18,10 +18,10 @@ injected a single fault. Each finding was repeated on Apache Kafka {kafka}. A re
 TOPIC_AUTHORIZATION_FAILED once, as it would while an ACL is changed."""
 
 METHOD = f"""\
-Each pipeline reads four orders and writes an invoice for each. We wrote it from the framework's manual, and it passes \
-the sweep with the changes below. A pass covers single faults in one small program. The table is no ranking, because \
-the pipelines are held to different guarantees. Each name links to the pipeline's settings, its failing schedules and \
-the places in the framework's source. [The method]({FOLDER}/README.md#method) is described beside the pipelines."""
+Each pipeline reads four orders and writes an invoice for each. [We wrote it]({FOLDER}/README.md#method) from the \
+framework's manual, and it passes the sweep with the changes below. A pass covers single faults in one small program. \
+The table is no ranking, because the pipelines are held to different guarantees. Each name links to the pipeline's \
+settings, its failing schedules and the places in the framework's source."""
 
 
 def wrap(text: str) -> str:

@@ -1,6 +1,11 @@
 //! A cluster of several processes, which start in any order: who is still missing, and when topics can be created.
 //!
 //! No configuration lists the brokers. The voters and the replication factors only hint at how many there will be.
+//! A node expects more brokers in these cases:
+//!
+//! - One voter is a broker, and another voter has not joined. That voter is probably a broker too.
+//! - Fewer brokers run than a replication factor or `min.insync.replicas` in this node's configuration asks for.
+//! - A broker has joined in the last 2 s. This does not apply if the node is a broker and the only voter.
 
 use std::time::Duration;
 
