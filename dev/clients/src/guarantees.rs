@@ -2,6 +2,20 @@
 //!
 //! For each combination of `settings`, `answers` asks the command whether a record can be lost, repeated or reordered.
 //! Then the client meets each `scenario` in a `run`, which leaves a `history`. A `trial` compares the two.
+//!
+//! Where possible, each fault is injected in four ways: once, twice in a row, while each send writes to six partitions,
+//! and at the producer's first batch. A combination meets only two of the faults if it is equivalent to a fully tested
+//! one, or if the model already allows it to lose, repeat and reorder records. With `--kafka`, the runs also refuse a
+//! producer's first batch, because our broker is stricter there (`idempotence.first-sequence`).
+//!
+//! The check fails in any of these cases:
+//!
+//! - A run loses, repeats or reorders a record, although `guarantees` says that this never happens.
+//! - A departure is not reproduced.
+//! - `guarantees` is wrong about whether the client accepts the settings.
+//! - A run gives no usable result in four attempts.
+//! - With a client's default settings, the model allows an anomaly that no run shows. This suggests that we have
+//!   assumed a wrong default. Reordering in Sarama is exempt.
 
 mod answers;
 mod clusters;

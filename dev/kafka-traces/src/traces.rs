@@ -1,4 +1,15 @@
 //! The traces of a run: waits for events while it goes on, and validates them afterwards.
+//!
+//! An accepted trace is validated again with each rule that Kafka lacks. The runs with faults have shown Kafka
+//! violating the missing rules of replication, except these:
+//!
+//! - `fetch.one-step`, `fetch.known-broker-epoch`, `config.with-metadata` and `reassignment.new-lists`: the runs do not
+//!   switch them on, because they forbid steps that only the model of Kafka has.
+//! - `registration.all-logs` and `registration.after-unregister`: the runs lose no disk, and unregister no broker.
+//! - `fetch.response-last-epoch`: no run has violated it.
+//! - `alter-partition.refused-epoch`: its absence shows only in one rare sequence (`specs/findings/request-twice.md`).
+//! - `registration.keeps-proof`: a trace cannot tell a broker that is stopped while it starts from a crash.
+//! - `consumer.common-epoch`: this is a rule for consumers, and the runs use our client instead of Kafka's.
 
 use std::fs;
 use std::path::{Path, PathBuf};
