@@ -45,9 +45,9 @@ fn declared_deviations_are_few_and_explained() {
         scripts.iter().flat_map(|script| script.asks()).filter_map(|ask| ask.deviation.as_deref()).collect();
     ids.sort_unstable();
     ids.dedup();
-    let page = include_str!("../specs/deviations.md");
+    let pages = concat!(include_str!("../specs/deviations.md"), include_str!("../impl/deviations.md"));
     for id in &ids {
-        assert!(page.contains(&format!("### deviation[{id}]\n")), "specs/deviations.md does not explain {id}");
+        assert!(pages.contains(&format!("### deviation[{id}]\n")), "no page of deviations explains {id}");
     }
     assert!(ids.len() <= DEVIATIONS, "{ids:?}");
 }

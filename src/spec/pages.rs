@@ -83,6 +83,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "clients.md",
     elsewhere:
     "model/deviations.md",
+    "impl/deviations.md",
     "conformance/oracle/deviations.md",
 ];
 

@@ -38,7 +38,7 @@ pub fn all_sections() -> Vec<Section> {
             found.extend(sections(&file, &fs::read_to_string(entry.path()).unwrap()));
         }
     }
-    for file in ["model/deviations.md", "conformance/oracle/deviations.md"] {
+    for file in ["model/deviations.md", "impl/deviations.md", "conformance/oracle/deviations.md"] {
         found.extend(sections(file, &fs::read_to_string(root().join(file)).unwrap()));
     }
     assert!(!found.is_empty());
