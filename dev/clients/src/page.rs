@@ -53,8 +53,10 @@ impl Page {
             "Members, leaders and coordinators are killed {kills} times, and every input must count exactly once. A member\n\
              that exits with a fatal error, as some clients do in a failover, is replaced."
         );
-        let shares =
-            format!("Members, leaders and coordinators are killed {kills} times, and every record must be accepted.");
+        let shares = format!(
+            "Members, leaders and coordinators are killed {kills} times, and every record must be accepted. A member\n\
+             that exits is replaced."
+        );
         let compared = self.kafka.map_or("Apache Kafka was not run.".into(), |version| {
             format!(
                 "Unless a case has failed, Apache Kafka {version} gave the same results and the same error messages."
