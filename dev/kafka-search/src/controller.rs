@@ -28,7 +28,8 @@ use crate::jvm::Jvm;
 use crate::outcome::Outcome;
 
 const MODEL: &str = "model/deviations.md";
-const DEVIATIONS: &str = "specs/deviations.md";
+const DEVIATIONS: &str = "impl/deviations.md";
+const UNCLEAN_AT_ONCE: &str = "specs/deviations.md#deviationbrokerunclean-at-once";
 const KAFKA: &str = "specs/kafka.md";
 const FINDINGS: &str = "specs/findings/controller.md";
 const REMOVED: &str = "specs/findings/removed-replica.md";
@@ -55,7 +56,7 @@ impl Coordinator for Controller {
         Known { kind: "differs: a new controller forgets what a controlled shutdown waits for", page: DEVIATIONS },
         Known { kind: "differs: a new order starts a partition epoch", page: DEVIATIONS },
         Known { kind: "differs: a second reassignment has its own list of added replicas", page: DEVIATIONS },
-        Known { kind: "differs: an unclean election comes at another time", page: DEVIATIONS },
+        Known { kind: "differs: an unclean election comes at another time", page: UNCLEAN_AT_ONCE },
         Known { kind: "differs: a reassignment completes without a replica that stays", page: MODEL },
         Known { kind: "violated: a reassignment completes without a replica that stays", page: MODEL },
         Known { kind: "differs: a reassignment is cancelled without a replica in the ISR", page: MODEL },

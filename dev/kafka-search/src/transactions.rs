@@ -35,7 +35,7 @@ const TIMEOUT_MS: i32 = 60_000;
 
 const FINDINGS: &str = "specs/findings/transaction-coordinator.md";
 const COMMITTED_ONLY: &str = "specs/deviations.md#deviationbrokertxn-committed-only";
-const LAST_EPOCH: &str = "specs/deviations.md#deviationbrokertxn-last-epoch";
+const LAST_EPOCH: &str = "impl/deviations.md#deviationbrokertxn-last-epoch";
 
 pub struct Transactions;
 

@@ -7,7 +7,7 @@ const fn finding(kind: &'static str) -> Known {
 }
 
 const fn deviation(kind: &'static str) -> Known {
-    Known { kind, page: "specs/deviations.md" }
+    Known { kind, page: "impl/deviations.md" }
 }
 
 pub const KNOWN: &[Known] = &[

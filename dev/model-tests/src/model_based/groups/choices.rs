@@ -11,7 +11,8 @@
 //! - A coordinator is deposed only once the group has had its first epoch or generation.
 //! - A JoinGroup names a generation only if its client has missed one.
 //! - Timers fire when the path says so, and the sizes of batches are not compared.
-//! - Without `member.instance-unreleased`, no static member replaces itself unchanged.
+//! - Without `member.instance-unreleased`, no static member replaces itself unchanged, because the broker would store a
+//!   record for that and the model would not.
 //! - No client commits during a rebalance, so a scenario test covers `offsets.commit-completing`.
 
 use std::cmp::Reverse;
