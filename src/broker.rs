@@ -24,7 +24,7 @@ const STOP_WITHIN: Duration = Duration::from_millis(1800);
 
 /// Run one or more Kafka brokers in one process until SIGTERM or SIGINT.
 ///
-/// Data is kept in memory unless --data-dir is set. Prints one line to stdout when all brokers are ready:
+/// Data is kept in memory unless --data-dir or log.dirs is set. Prints one line to stdout when all brokers are ready:
 /// `ready bootstrap=h:p,h:p ms=N`, followed by `control=h:p` with --control and `schema-registry=URL` with
 /// --schema-registry. With several listeners, `listener=NAME:PROTOCOL:h:p,h:p` follows for each.
 /// Logs go to stderr (set the level with RUST_LOG).

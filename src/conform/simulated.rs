@@ -12,7 +12,7 @@ use crate::report::{announce, counted, listed, progress_bar, shard};
 #[derive(clap::Args, Debug)]
 #[command(next_help_heading = "Simulations")]
 pub(super) struct SimArgs {
-    /// Number of seeds [default: 100, or 1 with --seed]
+    /// Number of seeds [default: 100, 20 in an unoptimised build, or 1 with --seed]
     #[arg(long, value_name = "N")]
     pub seeds: Option<u64>,
     /// First seed
