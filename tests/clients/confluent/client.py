@@ -227,7 +227,17 @@ def member(args):
     partitions = [TopicPartition(args.topic, partition) for partition in range(args.partitions)]
     for found in consumer.committed(partitions, timeout=30) if partitions else []:
         group.lag(found.partition, found.offset, ends_of(consumer, found)[1])
+    if partitions:
+        leave(consumer)
     consumer.close()
+
+
+def leave(consumer: Consumer) -> None:
+    """Gives up all partitions. If an assignment has arrived since the last poll, `close` can hang: it runs two rebalance
+    callbacks, and the second waits for a group that the first has already ended (librdkafka's issue 4041)."""
+    consumer.unsubscribe()
+    while consumer.assignment():
+        consumer.poll(0.05)
 
 
 def is_record(message: Message) -> bool:
