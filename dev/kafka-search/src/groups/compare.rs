@@ -29,7 +29,7 @@ pub struct Comparison {
 }
 
 pub enum Difference {
-    /// One that `specs/deviations.md` declares, as it is counted.
+    /// One that a page of deviations declares, as it is counted.
     Declared(&'static str),
     /// Its kind and its details.
     Other(String, String),
