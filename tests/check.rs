@@ -72,12 +72,8 @@ fn usage_errors_exit_with_2() {
 }
 
 #[test]
-fn the_steps_in_the_readme_and_the_manual_are_those_that_their_commands_print() {
-    for page in [
-        &include_str!("../README.md").replace("$ cargo run --bin bellwether-check --", "$ bellwether check"),
-        include_str!("../docs/checking.md"),
-        include_str!("../docs/counterexamples.md"),
-    ] {
+fn the_steps_in_the_manual_are_those_that_their_commands_print() {
+    for page in [include_str!("../docs/checking.md"), include_str!("../docs/counterexamples.md")] {
         let block = |start| page.split_once(start).and_then(|(_, rest)| rest.split_once("```")).unwrap().0;
         let command = block("```console\n$ bellwether check");
         let args: Vec<&str> = command.split_whitespace().filter(|word| *word != "\\").collect();

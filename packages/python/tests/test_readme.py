@@ -44,7 +44,7 @@ def test_the_shell_example(tmp_path: Path) -> None:
 
 
 def test_the_pytest_example(pytester: pytest.Pytester) -> None:
-    (example,) = blocks("README.md", "Getting started", "python")
+    (example,) = blocks("README.md", "An example", "python")
     pytester.makepyfile(example)
     pytester.runpytest("-Werror::bellwether.BellwetherWarning").assert_outcomes(passed=1)
 
