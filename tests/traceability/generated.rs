@@ -39,6 +39,12 @@ fn a_page_that_hides_a_violation_by_kafka_or_rewords_an_invariant_is_corrected()
 }
 
 #[test]
+#[should_panic(expected = "does Kafka violate 'No loss'?")]
+fn an_overview_that_hides_a_violation_by_kafka_is_refused() {
+    overview("# Guarantees\n\n### No loss\n\n- **Invariant:** [acks.all-is-durable](acks.md)\n", &Evidence::gather());
+}
+
+#[test]
 fn possibilities_have_a_heading_of_their_own_and_say_can() {
     for name in names_in("specs", ".md") {
         let (page, mut chapter) = (read(&format!("specs/{name}")), "");

@@ -68,18 +68,16 @@ impl Evidence {
         format!("{}\n\n<details><summary>Predicate</summary>\n\n```rust\n{source}\n```\n\n</details>", items.join("\n"))
     }
 
-    /// The three verdicts as cells of a table.
-    pub fn in_brief(&self, invariant: Invariant) -> [String; 3] {
+    /// The verdicts of the model and the proof, as one cell of a table.
+    pub fn in_our_protocol(&self, invariant: Invariant) -> &'static str {
         assert!(self.bounds_in_which_it_holds(invariant) > 0, "{invariant}");
-        let address = self.address(invariant.id());
-        let kafka = match (self.seen_on_kafka(invariant).len(), examples::find(invariant, Cause::Kafka)) {
-            (0, None) if self.has_known_exception(invariant) => format!("[one **known exception**]({address})"),
-            (0, None) => "no violation known".to_owned(),
-            (0, Some(_)) => format!("**violated** in [our model of Kafka]({address})"),
-            _ => format!("[**violated**]({address})"),
-        };
-        let proof = if self.theorem(invariant).is_some() { "proved" } else { "none" };
-        ["holds".to_owned(), proof.to_owned(), kafka]
+        if self.theorem(invariant).is_some() { "holds, and is proved" } else { "holds" }
+    }
+
+    pub fn is_violated_on_kafka(&self, invariant: Invariant) -> bool {
+        !self.seen_on_kafka(invariant).is_empty()
+            || examples::find(invariant, Cause::Kafka).is_some()
+            || self.has_known_exception(invariant)
     }
 
     fn address(&self, id: &str) -> String {
