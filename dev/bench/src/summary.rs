@@ -91,10 +91,7 @@ struct Line {
 impl Line {
     /// None if the data lack the figure.
     fn read(data: &str, (label, better, figure): Source, columns: &[Column]) -> Option<Line> {
-        let values = Vec::from_iter(columns.iter().map(|(system, _)| {
-            let mut values = data::values(data, figure, *system);
-            (!values.is_empty()).then(|| median(&mut values))
-        }));
+        let values = Vec::from_iter(columns.iter().map(|(system, _)| median_of(data, figure, *system)));
         values.iter().any(Option::is_some).then_some(Line { label, better, values })
     }
 
@@ -107,6 +104,11 @@ impl Line {
         };
         format!("| {} | {} |\n", self.label, Vec::from_iter(self.values.iter().copied().map(cell)).join(" | "))
     }
+}
+
+fn median_of(data: &str, figure: [&str; 3], system: System) -> Option<f64> {
+    let mut values = data::values(data, figure, system);
+    (!values.is_empty()).then(|| median(&mut values))
 }
 
 fn lines(data: &str) -> Vec<Line> {
@@ -130,16 +132,16 @@ fn table(lines: &[Line], columns: &[Column]) -> String {
     format!("| | {head} |\n|---|{}\n{rows}", "--:|".repeat(columns.len()))
 }
 
-/// The smallest and the largest median ratio of two systems, among the scenarios of a figure. None if no scenario ran on
-/// both. Each ratio divides two values of the same repetition.
+/// The smallest and the largest ratio of two systems, among the scenarios of a figure. None if no scenario ran on both.
+/// Each ratio divides two medians, so that it agrees with the table.
 fn range_of_ratios(data: &str, [part, title]: [&str; 2], systems: [System; 2]) -> Option<String> {
-    let medians = data::scenarios(data, part, title).into_iter().filter_map(|scenario| {
-        let [above, below] = systems.map(|system| data::values(data, [part, title, scenario], system));
-        let mut ratios: Vec<f64> = above.iter().zip(below).map(|(above, below)| above / below).collect();
-        (!ratios.is_empty()).then(|| median(&mut ratios))
+    let ratios = data::scenarios(data, part, title).into_iter().filter_map(|scenario| {
+        let [above, below] = systems.map(|system| median_of(data, [part, title, scenario], system));
+        Some(above? / below?)
     });
-    let (least, most) = medians.map(|ratio| (ratio, ratio)).reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)))?;
-    Some(format!("{} to {}", number(least), number(most)))
+    let (least, most) = ratios.map(|ratio| (ratio, ratio)).reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)))?;
+    let (least, most) = (number(least), number(most));
+    Some(if least == most { least } else { format!("{least} to {most}") })
 }
 
 /// Returns the page with a new summary, and the chart, which the page links to as `image`. If the page lacks the
