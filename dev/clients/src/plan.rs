@@ -21,7 +21,7 @@ use crate::schedules;
 /// must be refused with wrong credentials or without permission.
 ///
 /// With --schedules, five of the clients instead work through random schedules of ordinary operations, such as restarts
-/// and reassignments. No client may fail on our broker that works on Apache Kafka.
+/// and reassignments. No record may be lost, skipped or repeated, and no client may fail more often than on Apache Kafka.
 ///
 /// Exit codes: 0 all tests pass; 1 a test fails; 2 something is missing; 3 a schedule could not be carried out.
 #[derive(clap::Parser)]
@@ -78,8 +78,8 @@ pub(crate) struct Args {
     pub(crate) departure: Option<String>,
     /// Run the tests of TLS, SASL and ACLs against Apache Kafka too: each client must get the same errors from both.
     /// With --guarantees or --departure, reproduce the departures on Apache Kafka instead of our broker. With
-    /// schedules, run each failing one on Apache Kafka too, and shrink it if it fails only on our broker
-    #[arg(long, conflicts_with_all = ["ci", "scenarios", "compressions"])]
+    /// schedules, repeat each one in which a client fails on both brokers, and shrink it if the fault is ours
+    #[arg(long, conflicts_with_all = ["scenarios", "compressions"])]
     pub(crate) kafka: bool,
     /// Number of processes killed in each test of transactions or of a share group
     #[arg(long, default_value_t = 20)]
@@ -258,7 +258,6 @@ mod tests {
             assert_eq!((plan.security.len(), plan.franz_logins), rows, "{flags}");
         }
         assert!(plan("--security").alone.is_empty());
-        assert!(Args::try_parse_from(["clients", "--ci", "--kafka"]).is_err());
     }
 
     #[test]

@@ -7,6 +7,7 @@ use anyhow::{Context as _, anyhow, bail};
 use bellwether_client::request::{self, topic_name};
 use bellwether_client::{Client, ClientConfig, Consumer, Partition, ResponseError, error_name};
 use bellwether_trace::NodeId;
+use bellwether_wire::Uuid;
 use bellwether_wire::messages::create_partitions_request::{CreatePartitionsAssignment, CreatePartitionsTopic};
 use bellwether_wire::messages::create_topics_request::{CreatableReplicaAssignment, CreatableTopic};
 use bellwether_wire::messages::{
@@ -15,9 +16,9 @@ use bellwether_wire::messages::{
 };
 
 use super::TOPIC;
-use super::judge::{Failure, Kind};
+use super::failure::{Failure, Kind};
+use super::history::Record;
 use super::timeouts::{OPERATION, STALL};
-use crate::report::Read;
 
 pub(super) const OFFSETS: &str = "__consumer_offsets";
 pub(super) const TRANSACTION_STATE: &str = "__transaction_state";
@@ -167,15 +168,21 @@ impl Admin {
         self.running.values().next().map(String::as_str).context("no broker runs")
     }
 
+    /// The topic's id on each running broker.
+    async fn topic_ids(&self) -> anyhow::Result<Vec<Uuid>> {
+        let views = self.views(request::metadata_of(&[TOPIC])).await?;
+        Ok(views.iter().flat_map(|view| &view.topics).map(|topic| topic.topic_id).collect())
+    }
+
+    pub(super) async fn topic_id(&self) -> anyhow::Result<Uuid> {
+        until(OPERATION, async || Ok(self.topic_ids().await?.pop())).await
+    }
+
     /// Deletes the topic, and waits until no broker has it. A client may create a new one at once.
     pub(super) async fn delete_topic(&self) -> anyhow::Result<()> {
-        let ids = async || {
-            let views = self.views(request::metadata_of(&[TOPIC])).await?;
-            anyhow::Ok(Vec::from_iter(views.iter().flat_map(|view| &view.topics).map(|topic| topic.topic_id)))
-        };
-        let old = until(OPERATION, async || Ok(ids().await?.pop())).await?;
+        let old = self.topic_id().await?;
         let deleted = until(OPERATION, async || {
-            let ids = ids().await?;
+            let ids = self.topic_ids().await?;
             if ids.iter().all(|id| *id == old) {
                 self.client.delete_topic(TOPIC).await?;
             }
@@ -274,7 +281,7 @@ impl Admin {
     }
 
     /// The topic's committed records.
-    pub(super) async fn read_topic(&self, partitions: i32) -> anyhow::Result<Vec<Read>> {
+    pub(super) async fn read_topic(&self, partitions: i32) -> anyhow::Result<Vec<Record>> {
         // A new client, because this one may know a topic that has since been deleted.
         let client = Client::connect(&Vec::from_iter(self.running.values().cloned()), ClientConfig::default()).await?;
         let mut stored = Vec::new();
@@ -290,7 +297,7 @@ impl Admin {
                 }
                 for record in consumer.poll().await?.records {
                     let value = String::from_utf8_lossy(record.value.as_deref().unwrap_or_default());
-                    stored.push(Read { partition, offset: record.offset, number: Ok(value.parse()?) });
+                    stored.push(Record { partition, offset: record.offset, number: value.parse()? });
                 }
             }
         }

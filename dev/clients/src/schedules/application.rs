@@ -1,14 +1,14 @@
 //! The client processes of a schedule: a producer and the members of a group. What they report goes into the history.
 
 use std::ops::Range;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 
 use super::history::{History, Process, Role, Sent};
-use super::schedule::{End, Library, Membership, MetadataAge, Producer, Protocol, Schedule, word};
+use super::schedule::{End, Membership, MetadataAge, Producer, Protocol, Schedule, word};
 use super::timeouts::{METADATA_AGE, rebalance, session};
 use super::{GROUP, TOPIC};
 use crate::install::Installed;
@@ -96,28 +96,18 @@ impl<'a> Application<'a> {
 
     pub(super) fn start(&mut self, role: Role) -> anyhow::Result<()> {
         let position = self.history.processes.len();
-        let log = self.log_file(position, role);
+        let log = self.dir.join(format!("{position}-{role}.log"));
         let started = Instant::now();
         let program = Program::start(self.installed, &self.arguments(role), &log, self.records, false)?;
-        let process = Process { role, started, ended: None, error: None, events: Vec::new(), log: String::new() };
+        let process = Process { role, started, ended: None, error: None, events: Vec::new() };
         self.history.processes.push(process);
         self.running.push(Running { program, position, batch: 0..0 });
         Ok(())
     }
 
-    fn log_file(&self, position: usize, role: Role) -> PathBuf {
-        self.dir.join(format!("{position}-{role}.log"))
-    }
-
-    /// Kills the clients, and adds their logs to the history.
-    pub(super) fn finish(mut self) -> anyhow::Result<History> {
-        self.running.clear();
-        let mut history = std::mem::take(&mut self.history);
-        for (position, process) in history.processes.iter_mut().enumerate() {
-            let log = std::fs::read(self.log_file(position, process.role))?;
-            process.log = String::from_utf8_lossy(&log).into_owned();
-        }
-        Ok(history)
+    /// Kills the clients.
+    pub(super) fn finish(self) -> History {
+        self.history
     }
 
     fn arguments(&self, role: Role) -> Vec<String> {
@@ -137,11 +127,6 @@ impl<'a> Application<'a> {
             named.push(("mode", "write".into()));
             if schedule.producer == Producer::Transactional {
                 named.push(("transactional-id", role.to_string()));
-            }
-            // A batch with the new topic id could overtake one with the old id. The broker then refuses the older batch,
-            // and Java's producer retries it until it expires (KAFKA-15591).
-            if schedule.client == Library::Java && schedule.deletes_the_topic() {
-                named.push(("in-flight", "1".into()));
             }
         } else {
             named.extend([("mode", "member".into()), ("group", GROUP.into()), ("isolation", "read_committed".into())]);
@@ -201,6 +186,7 @@ impl<'a> Application<'a> {
         };
         let numbers = self.history.sent.len()..self.history.sent.len() + batch.count;
         self.history.sent.resize(numbers.end, Sent { is_aborted: batch.is_aborted, result: None });
+        self.history.last_batch = numbers.start;
         let words: Vec<String> = numbers.clone().map(|number| number.to_string()).collect();
         self.running[index].program.tell(&format!("{command} {} {}", batch.size, words.join(" ")));
         self.running[index].batch = numbers.clone();
@@ -258,7 +244,7 @@ impl<'a> Application<'a> {
 fn take_report(running: &Running, history: &mut History) -> anyhow::Result<()> {
     let report = &mut *running.program.report();
     report.check_contract()?;
-    let acknowledged = report.acknowledged.drain(..).map(|record| (record.number, Ok(record.partition)));
+    let acknowledged = report.acknowledged.drain(..).map(|record| (record.number, Ok(record)));
     let failed = report.failed.drain(..).map(|(number, error)| (number, Err(error)));
     for (number, result) in acknowledged.chain(failed) {
         ensure!(running.batch.contains(&number), "the producer reports record {number}, which it was not given");

@@ -3,16 +3,17 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::time::Duration;
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, bail, ensure};
 use bellwether_kafka::{CLUSTER, Launcher, Software};
 use bellwether_trace::NodeId;
 use bellwether_workload::ports::Ports;
 
 use super::MESSAGE_MAX_BYTES;
 use super::admin::until;
-use super::schedule::{Cluster, End, Schedule};
+use super::schedule::{Cluster, End, Schedule, Step};
 use super::state::PARTITIONS;
 use super::timeouts::{BROKER_SESSION, OPERATION, session};
 
@@ -25,6 +26,8 @@ pub(super) struct Brokers {
     dir: PathBuf,
     /// More arguments for our broker.
     arguments: Vec<String>,
+    /// Our program and its control address, if the schedule has a reset and runs on our broker.
+    control: Option<(PathBuf, String)>,
     /// The number of processes started so far.
     starts: usize,
     /// The trace of each process that can be checked.
@@ -41,13 +44,22 @@ impl Brokers {
         dir: &Path,
     ) -> anyhow::Result<Self> {
         let nodes = schedule.cluster.nodes() as u16;
-        let ports = Ports::reserve(2 * usize::from(nodes))?;
+        let ports = Ports::reserve(2 * usize::from(nodes) + 1)?;
         let mut launcher = Launcher::new(software, JVM, dir);
         launcher.in_memory = schedule.cluster == Cluster::OneNodeInMemory;
         let addresses =
             launcher.configure_combined(nodes, ports.numbers().start, |address| settings(schedule, address))?;
-        let (dir, arguments) = (dir.to_owned(), arguments.to_vec());
-        Ok(Brokers { launcher, addresses, dir, arguments, starts: 0, traces: Vec::new(), _ports: ports })
+        let mut arguments = arguments.to_vec();
+        let mut control = None;
+        if let Software::Program(program) = software
+            && schedule.steps.contains(&Step::Reset)
+        {
+            let address = format!("127.0.0.1:{}", ports.numbers().end - 1);
+            arguments.push(format!("--control={address}"));
+            control = Some((program.clone(), address));
+        }
+        let dir = dir.to_owned();
+        Ok(Brokers { launcher, addresses, dir, arguments, control, starts: 0, traces: Vec::new(), _ports: ports })
     }
 
     pub(super) fn addresses(&self) -> &[String] {
@@ -85,6 +97,17 @@ impl Brokers {
         self.launcher.kill(node)
     }
 
+    /// Empties a single node in memory.
+    pub(super) async fn reset(&mut self) -> anyhow::Result<()> {
+        let Some((program, address)) = &self.control else {
+            self.end(1, End::Kill).await?;
+            return self.start(1);
+        };
+        let output = Command::new(program).args(["fault", "reset", "--control", address]).output()?;
+        ensure!(output.status.success(), "the reset failed: {}", String::from_utf8_lossy(&output.stderr));
+        Ok(())
+    }
+
     async fn wait_for_exit(&mut self, node: NodeId) -> anyhow::Result<()> {
         let process = self.launcher.process(node)?;
         until(OPERATION, async || Ok(process.exited()))
@@ -104,19 +127,17 @@ impl Brokers {
         Ok(())
     }
 
-    /// Stops our broker's nodes, which ends their traces. Returns the traces, unless a node is down.
-    pub(super) async fn finish_traces(&mut self) -> anyhow::Result<Option<&[PathBuf]>> {
+    /// Stops our broker's nodes, which ends their traces, and returns the traces.
+    pub(super) async fn finish_traces(&mut self) -> anyhow::Result<&[PathBuf]> {
         let nodes = self.running();
-        if nodes.len() < self.addresses.len() {
-            return Ok(None);
-        }
+        ensure!(nodes.len() == self.addresses.len(), "a broker is down, so the traces have no end");
         for node in nodes.keys() {
             self.launcher.process(*node)?.terminate()?;
         }
         for node in nodes.keys() {
             self.wait_for_exit(*node).await?;
         }
-        Ok(Some(&self.traces))
+        Ok(&self.traces)
     }
 
     fn save_log(&mut self, node: NodeId) -> anyhow::Result<()> {

@@ -67,6 +67,7 @@ fn operations(rng: &mut Rng, state: &State) -> Vec<Vec<Step>> {
         vec![Step::AbortTransaction],
         vec![Step::AddPartitions(pick(rng, &[2, 3]))],
         vec![Step::RecreateTopic],
+        vec![Step::Reset],
     ];
     let absent = Vec::from_iter((1..=MOST_MEMBERS).filter(|member| !running.contains(member)));
     if !absent.is_empty() {

@@ -1,6 +1,7 @@
 //! Runs one schedule on our broker or on Apache Kafka.
 
 use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::Write as _;
 use std::ops::Range;
@@ -8,20 +9,22 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use anyhow::Context as _;
+use anyhow::{Context as _, anyhow};
 use bellwether_kafka::Software;
 use bellwether_trace::NodeId;
+use bellwether_wire::Uuid;
 use tokio::time::sleep;
 
 use super::TOPIC;
 use super::admin::{Admin, OFFSETS, TRANSACTION_STATE, until};
 use super::application::{Application, Batch};
 use super::brokers::Brokers;
-use super::excuses::{Excuses, Restart};
+use super::excuses::{Excuse, Excuses};
+use super::failure::{Failure, Kind, Outcome};
 use super::group::Group;
-use super::history::{Deletion, Role};
-use super::judge::{Failure, Kind, judge};
-use super::schedule::{Cluster, End, Load, Membership, Schedule, Step};
+use super::history::{Role, Stored};
+use super::judge::judge;
+use super::schedule::{Cluster, End, Library, Load, Membership, MetadataAge, Producer, Protocol, Schedule, Step};
 use super::state::{FIRST_MEMBERS, PARTITIONS, State};
 use super::timeouts::{STALL, session};
 use crate::install::Installed;
@@ -38,48 +41,52 @@ pub(super) struct Setup<'a> {
     pub(super) broker_arguments: &'a [String],
     pub(super) client: &'a Installed,
     pub(super) records: &'a Arc<Records>,
+    pub(super) checks_traces: bool,
+    /// The excuse that the run must do without.
+    pub(super) denied: Option<Excuse>,
     /// The directory for all files of the run.
     pub(super) dir: &'a Path,
 }
 
-/// Returns the failures. An error means that the schedule could not be carried out.
-pub(super) async fn run(schedule: &Schedule, setup: &Setup<'_>) -> anyhow::Result<Vec<Failure>> {
+pub(super) async fn run(schedule: &Schedule, setup: &Setup<'_>) -> anyhow::Result<Outcome> {
     fs::create_dir_all(setup.dir)?;
     fs::write(setup.dir.join("schedule.txt"), schedule.to_string())?;
     let mut brokers = Brokers::new(schedule, setup.software, setup.broker_arguments, setup.dir)?;
     let addresses = brokers.addresses().to_vec();
     let application =
         RefCell::new(Application::new(schedule, setup.client, setup.records, addresses.join(","), setup.dir));
+    let excuses = Excuses::without(setup.denied);
     let mut run = Run {
         schedule,
         state: State::new(schedule),
         brokers: &mut brokers,
         application: &application,
+        excuses: &excuses,
+        topic_id: Uuid::nil(),
         log: File::create(setup.dir.join("steps.log"))?,
     };
+    let mut outcome = Outcome::default();
     let ended = tokio::select! {
         biased;
-        ended = run.all_steps() => ended,
+        ended = run.take_steps_and_read(&mut outcome) => ended,
         error = supervise(&application) => error,
         () = watch(Group::new(&addresses, schedule.protocol), &application) => Ok(()),
     };
-    let history = application.into_inner().finish()?;
-    brokers.check_alive()?;
+    let history = application.into_inner().finish();
+    fs::write(setup.dir.join("history.log"), history.to_string())?;
+    outcome.note(brokers.check_alive());
+    outcome.note(ended);
+    outcome.add(judge(schedule, &history, &excuses));
+    outcome.excuses = excuses.applied();
+    if setup.checks_traces && outcome.error.is_none() {
+        outcome.note(check_traces(&mut brokers).await);
+    }
+    Ok(outcome)
+}
 
-    let mut failures = judge(schedule, &history);
-    if let Err(error) = ended {
-        let stall = error.downcast::<Failure>()?;
-        if failures.iter().all(|failure| failure.kind != stall.kind) {
-            failures.push(stall);
-        }
-    }
-    if matches!(setup.software, Software::Program(_))
-        && let Some(traces) = brokers.finish_traces().await?
-        && let Err(detail) = judge_traces(traces)
-    {
-        failures.push(Failure { kind: Kind::TraceRejected, detail });
-    }
-    Ok(failures)
+async fn check_traces(brokers: &mut Brokers) -> anyhow::Result<()> {
+    judge_traces(brokers.finish_traces().await?).map_err(|detail| Failure { kind: Kind::TraceRejected, detail })?;
+    Ok(())
 }
 
 /// Ends only with an error.
@@ -105,12 +112,44 @@ struct Run<'a, 'b> {
     state: State,
     brokers: &'a mut Brokers,
     application: &'a RefCell<Application<'b>>,
+    excuses: &'a Excuses,
+    /// The id that the topic had when it was last created.
+    topic_id: Uuid,
     /// Gets the time at which each step begins.
     log: File,
 }
 
 impl<'b> Run<'_, 'b> {
-    /// A step that stalls ends the run, with its [`Failure`] as the error.
+    /// Takes the steps, and reads the topic. A stall ends the steps, but the records until then must still be judged.
+    async fn take_steps_and_read(&mut self, outcome: &mut Outcome) -> anyhow::Result<()> {
+        if let Err(error) = self.all_steps().await {
+            outcome.add([error.downcast::<Failure>()?]);
+            // A second stall leaves the topic unread, so it must not count as a mere failure.
+            self.recover().await.map_err(|error| anyhow!("after a stall: {error:#}"))?;
+        }
+        let stored = self.read_topic().await.map_err(|error| anyhow!("reading the topic: {error:#}"))?;
+        self.application.borrow_mut().history.stored_at_the_end = Some(stored);
+        Ok(())
+    }
+
+    /// Makes the topic readable after a stall.
+    async fn recover(&mut self) -> anyhow::Result<()> {
+        self.application.borrow_mut().has_load = false;
+        let running = self.brokers.running();
+        for node in (1..=self.state.nodes).filter(|node| !running.contains_key(node)) {
+            self.start_broker(node).await?;
+        }
+        self.admin().grow_topic(self.state.partitions).await?;
+        // A new producer aborts the open transaction of the old one.
+        self.restart_client(Role::Producer, End::Kill).await
+    }
+
+    async fn read_topic(&self) -> anyhow::Result<Stored> {
+        let settled = self.application.borrow().history.settled();
+        Ok(Stored { settled, records: self.admin().read_topic(self.state.partitions).await? })
+    }
+
+    /// A step that stalls ends the steps, with its [`Failure`] as the error.
     async fn all_steps(&mut self) -> anyhow::Result<()> {
         let begun = Instant::now();
         self.begin().await.context("before the first step")?;
@@ -124,10 +163,7 @@ impl<'b> Run<'_, 'b> {
         writeln!(self.log, "{:5.1} s: end", begun.elapsed().as_secs_f64())?;
         self.application.borrow_mut().has_load = false;
         self.wait_for_producer().await?;
-        self.admin().wait_for_reassignments().await?;
-        let stored = self.admin().read_topic(self.state.partitions).await.context("reading the topic")?;
-        self.application.borrow_mut().history.stored = Some(stored);
-        Ok(())
+        self.admin().wait_for_reassignments().await
     }
 
     async fn begin(&mut self) -> anyhow::Result<()> {
@@ -135,6 +171,7 @@ impl<'b> Run<'_, 'b> {
         let admin = self.admin();
         admin.wait_for_brokers(|| self.brokers.check_alive()).await?;
         admin.grow_topic(PARTITIONS).await?;
+        self.topic_id = admin.topic_id().await?;
         if self.state.nodes > 1 {
             admin.place_coordinators().await?;
         }
@@ -160,11 +197,9 @@ impl<'b> Run<'_, 'b> {
             Step::EndBroker(end, node) => {
                 self.admin().wait_for_replicas().await?;
                 if self.schedule.cluster == Cluster::OneNodeInMemory {
-                    self.begin_deletion(step);
+                    self.begin_deletion(step).await?;
                 }
-                self.brokers.end(*node, *end).await?;
-                self.application.borrow_mut().history.broker_exits.push(Instant::now());
-                Ok(())
+                self.brokers.end(*node, *end).await
             }
             Step::MoveGroupCoordinator => self.admin().move_leader(OFFSETS, 0).await,
             Step::MoveTransactionCoordinator => self.admin().move_leader(TRANSACTION_STATE, 0).await,
@@ -172,6 +207,12 @@ impl<'b> Run<'_, 'b> {
             Step::Reassign(partition, replicas) => self.admin().reassign(TOPIC, *partition, replicas).await,
             Step::AddPartitions(_) => self.admin().grow_topic(self.state.partitions).await,
             Step::RecreateTopic => self.recreate_topic().await,
+            Step::Reset => {
+                self.begin_deletion(step).await?;
+                self.brokers.reset().await?;
+                self.admin().wait_for_brokers(|| self.brokers.check_alive()).await?;
+                self.end_deletion().await
+            }
         }
     }
 
@@ -188,54 +229,63 @@ impl<'b> Run<'_, 'b> {
         Ok(())
     }
 
-    /// Also restarts the clients that, depending on timing, cannot go on afterwards, even on Apache Kafka.
-    async fn recreate_topic(&self) -> anyhow::Result<()> {
-        let restart = self.excuse(|excuses| excuses.producer_after_recreation());
-        let must_restart_producer = match restart {
-            Restart::Never => false,
-            Restart::IfALeaderHasChanged => self.admin().has_changed_a_leader().await?,
-            Restart::Always => true,
-        };
-        self.begin_deletion(&Step::RecreateTopic);
+    async fn recreate_topic(&mut self) -> anyhow::Result<()> {
+        let knows_higher_epochs =
+            self.schedule.client == Library::ConfluentKafka && self.admin().has_changed_a_leader().await?;
+        self.begin_deletion(&Step::RecreateTopic).await?;
         self.admin().delete_topic().await?;
         self.end_deletion().await?;
-        if must_restart_producer {
-            self.restart_client(Role::Producer, End::Kill).await?;
-        }
-        if self.excuse(|excuses| excuses.members_may_miss_a_recreation()) {
-            self.restart_members().await?;
+        if knows_higher_epochs && self.excuses.apply(Excuse::LowerLeaderEpoch) {
+            self.restart_all_clients().await?;
         }
         Ok(())
     }
 
-    fn begin_deletion(&self, step: &Step) {
+    /// Reads the topic for the last time, unless a broker is down: to wait for the failover would keep the deletion
+    /// from ever overlapping one.
+    async fn begin_deletion(&self, step: &Step) -> anyhow::Result<()> {
+        let all_brokers_run = self.brokers.running().len() == self.state.nodes as usize;
+        let stored = if all_brokers_run { Some(self.read_topic().await?) } else { None };
         let is_total = *step != Step::RecreateTopic;
-        let deletion = Deletion { began: Instant::now(), ended: None, is_total, sent_before: 0 };
-        self.application.borrow_mut().history.deletions.push(deletion);
+        self.application.borrow_mut().history.begin_deletion(is_total, stored);
+        Ok(())
     }
 
     /// Creates the topic again, with as many partitions as it had.
-    async fn end_deletion(&self) -> anyhow::Result<()> {
+    async fn end_deletion(&mut self) -> anyhow::Result<()> {
         self.admin().grow_topic(self.state.partitions).await?;
         self.application.borrow_mut().history.end_deletion();
-        if self.excuse(|excuses| excuses.refuses_a_new_topic_id()) {
+        let old_id = self.topic_id;
+        self.topic_id = self.admin().topic_id().await?;
+        let Schedule { client, producer, .. } = *self.schedule;
+        let is_total = self.application.borrow().history.deletions.last().is_some_and(|deletion| deletion.is_total);
+        if client == Library::FranzGo && self.topic_id != old_id && self.excuses.apply(Excuse::NewTopicId) {
+            self.restart_all_clients().await?;
+        } else if is_total && producer == Producer::Transactional && self.excuses.apply(Excuse::LostTransactionalId) {
             self.restart_client(Role::Producer, End::Kill).await?;
-            self.restart_members().await?;
-        }
-        Ok(())
-    }
-
-    async fn restart_members(&self) -> anyhow::Result<()> {
-        for member in &self.state.members {
-            self.restart_client(Role::Member(*member), End::Stop).await?;
         }
         Ok(())
     }
 
     async fn write_too_large(&self) -> anyhow::Result<()> {
-        self.send(Batch::TOO_LARGE).await?;
-        if self.excuse(|excuses| excuses.keeps_a_refused_sequence_number()) {
+        let batch = self.send(Batch::TOO_LARGE).await?;
+        let is_refused = matches!(self.application.borrow().history.sent[batch.start].result, Some(Err(_)));
+        // A partition without an earlier record of the producer accepts any sequence number.
+        let has_written = self.application.borrow().history.acknowledged().next().is_some();
+        if self.schedule.client == Library::Aiokafka
+            && is_refused
+            && has_written
+            && self.excuses.apply(Excuse::RefusedSequence)
+        {
             self.restart_client(Role::Producer, End::Kill).await?;
+        }
+        Ok(())
+    }
+
+    async fn restart_all_clients(&self) -> anyhow::Result<()> {
+        self.restart_client(Role::Producer, End::Kill).await?;
+        for member in &self.state.members {
+            self.restart_client(Role::Member(*member), End::Stop).await?;
         }
         Ok(())
     }
@@ -263,12 +313,7 @@ impl<'b> Run<'_, 'b> {
     async fn end_client(&self, role: Role, end: End) -> anyhow::Result<()> {
         self.application.borrow_mut().end(role, end)?;
         let kind = if role == Role::Producer { Kind::ProducerStalls } else { Kind::GroupStalls };
-        match self.wait(kind, &format!("{role} does not close"), |application| !application.runs(role)).await {
-            Err(_) if self.excuse(|excuses| excuses.may_spin_as_it_closes(role)) => {
-                self.application.borrow_mut().end(role, End::Kill)
-            }
-            waited => waited,
-        }
+        self.wait(kind, &format!("{role} does not close"), |application| !application.runs(role)).await
     }
 
     /// Gives the producer a batch, and waits for the results. The records have none if the producer exits.
@@ -317,33 +362,26 @@ impl<'b> Run<'_, 'b> {
             // The partitions of a static member wait for its return.
             return Ok(());
         }
-        let assigns_new_partitions = self.excuse(|excuses| excuses.assigns_new_partitions());
+        let may_miss_added = self.may_miss_added_partitions();
+        let misses_only_added =
+            |unread: &BTreeSet<i32>| may_miss_added && unread.first().is_some_and(|lowest| *lowest >= PARTITIONS);
         let has_read = |application: &Application<'_>| {
             let unread = application.history.unread_partitions(&batch);
-            unread.iter().all(|partition| *partition >= PARTITIONS && !assigns_new_partitions)
+            unread.is_empty() || (misses_only_added(&unread) && self.excuses.apply(Excuse::UnseenPartitions))
         };
         // A member may have kept its position in a deleted topic, so the new one must grow beyond that.
         let had_load = std::mem::replace(&mut self.application.borrow_mut().has_load, true);
-        let wait_until_read = || self.wait(Kind::GroupStalls, "it does not read every partition", has_read);
-        match wait_until_read().await {
-            Err(_) if self.must_restart_stalled_members() => {
-                self.restart_members().await?;
-                wait_until_read().await?;
-            }
-            waited => waited?,
-        }
+        self.wait(Kind::GroupStalls, "it does not read every partition", has_read).await?;
         self.application.borrow_mut().has_load = had_load;
         Ok(())
     }
 
-    fn must_restart_stalled_members(&self) -> bool {
-        let errors = self.application.borrow().last_errors(|role| role != Role::Producer);
-        self.excuse(|excuses| excuses.may_stop_reading(&errors))
-    }
-
-    /// Asks for an excuse, given the history so far.
-    fn excuse<T>(&self, ask: impl FnOnce(&Excuses<'_>) -> T) -> T {
-        ask(&Excuses { schedule: self.schedule, history: &self.application.borrow().history })
+    /// The leader of a classic group must see added partitions appear in its metadata. With the default age, that takes
+    /// longer than a schedule. A static leader that has been restarted has them from the start, and sees no change.
+    fn may_miss_added_partitions(&self) -> bool {
+        let Schedule { protocol, members, metadata_age, .. } = *self.schedule;
+        let has_returned = members == Membership::Static && self.application.borrow().history.has_restarted_a_member();
+        protocol != Protocol::Consumer && (metadata_age == MetadataAge::Default || has_returned)
     }
 
     /// Waits for a condition of the clients. If that takes too long, they stall, and `what` says how.

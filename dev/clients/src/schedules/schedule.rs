@@ -37,7 +37,7 @@ impl Library {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 pub(super) enum Cluster {
-    /// A restart deletes all topics and groups.
+    /// A restart or a reset deletes all topics and groups.
     OneNodeInMemory,
     OneNodeOnDisk,
     ThreeNodes,
@@ -125,6 +125,9 @@ pub(super) enum Step {
     Reassign(i32, Vec<NodeId>),
     AddPartitions(i32),
     RecreateTopic,
+    /// Empties a cluster in memory, as between two tests, and creates the topic again. Apache Kafka has no reset, so it
+    /// is killed and started with a new disk.
+    Reset,
 }
 
 impl Step {
@@ -136,7 +139,8 @@ impl Step {
         }
         steps.extend([Step::StartMember(number), Step::StartBroker(number)]);
         steps.extend([Step::MoveGroupCoordinator, Step::MoveTransactionCoordinator, Step::MoveLeader(number)]);
-        steps.extend([Step::Reassign(number, replicas.to_vec()), Step::AddPartitions(number), Step::RecreateTopic]);
+        steps.extend([Step::Reassign(number, replicas.to_vec()), Step::AddPartitions(number)]);
+        steps.extend([Step::RecreateTopic, Step::Reset]);
         steps
     }
 
@@ -171,6 +175,7 @@ impl fmt::Display for Step {
             }
             Step::AddPartitions(count) => write!(f, "add {count} partitions"),
             Step::RecreateTopic => write!(f, "delete and create the topic"),
+            Step::Reset => write!(f, "reset the cluster"),
         }
     }
 }
@@ -211,14 +216,6 @@ impl Schedule {
             ("load", word(self.load)),
             ("metadata-age", word(self.metadata_age)),
         ]
-    }
-
-    /// Whether a step deletes the topic, as a restart in memory does too.
-    pub(super) fn deletes_the_topic(&self) -> bool {
-        let is_in_memory = self.cluster == Cluster::OneNodeInMemory;
-        self.steps
-            .iter()
-            .any(|step| *step == Step::RecreateTopic || (is_in_memory && matches!(step, Step::EndBroker(..))))
     }
 
     /// Fails if the client lacks a feature, or if a step is impossible after those before it.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use bellwether_trace::NodeId;
 
-use super::schedule::{End, Membership, Producer, Protocol, Schedule, Step};
+use super::schedule::{Cluster, End, Membership, Producer, Protocol, Schedule, Step};
 
 /// The topic's partitions at the start.
 pub(super) const PARTITIONS: i32 = 3;
@@ -23,6 +23,7 @@ pub(super) struct State {
     /// The members that have run, and do not run now.
     pub(super) away: BTreeSet<i32>,
     pub(super) partitions: i32,
+    is_in_memory: bool,
     has_transactions: bool,
     /// With KIP-848, a static member that was killed cannot come back before its session ends.
     can_kill_members: bool,
@@ -37,6 +38,7 @@ impl State {
             members: FIRST_MEMBERS.into(),
             away: BTreeSet::new(),
             partitions: PARTITIONS,
+            is_in_memory: schedule.cluster == Cluster::OneNodeInMemory,
             has_transactions: schedule.producer == Producer::Transactional,
             can_kill_members: schedule.members == Membership::Dynamic || schedule.protocol != Protocol::Consumer,
         }
@@ -74,6 +76,7 @@ impl State {
             Step::StartMember(member) => (1..=MOST_MEMBERS).contains(member) && !self.members.contains(member),
             Step::EndMember(End::Kill, _) if !self.can_kill_members => false,
             Step::EndMember(_, member) => self.members.contains(member) && self.members.len() > 1,
+            Step::Reset => self.is_in_memory,
             Step::AbortTransaction => self.has_transactions,
             Step::MoveGroupCoordinator => self.nodes > 1,
             Step::MoveTransactionCoordinator => self.nodes > 1 && self.has_transactions,

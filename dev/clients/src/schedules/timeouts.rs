@@ -6,8 +6,6 @@ use super::schedule::Membership;
 
 /// After this time, a broker that was killed is fenced.
 pub(super) const BROKER_SESSION: Duration = Duration::from_secs(3);
-/// A member that has no coordinator for longer than this may run into its own timeouts.
-pub(super) const LONG_OUTAGE: Duration = Duration::from_secs(7);
 /// The metadata age `short`.
 pub(super) const METADATA_AGE: Duration = Duration::from_secs(2);
 /// A client or a reassignment stalls if it needs this much longer than its timeouts explain. Only a run that fails

@@ -28,7 +28,6 @@ final class Write {
 
     static void run(Contract contract) throws IOException, InterruptedException {
         Map<String, Object> settings = Client.patient(contract);
-        contract.copy("in-flight", settings, "max.in.flight.requests.per.connection");
         contract.copy("transactional-id", settings, "transactional.id");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             if (contract.has("transactional-id")) {
