@@ -24,7 +24,8 @@ cargo xtask test [ARG…]  run `cargo test` to its end, and print a total. `--de
 cargo xtask build        only build the programs and the tests, in target/debug
 cargo xtask ci [STEP…]   check everything, or only these steps; never changes the source tree
 cargo xtask deep [STEP…] run the checks that are too slow for ci: several hours; needs a JDK, Maven and Python 3.
-                         Writes the results to dev/deep.md. `--shard I/N` runs one of N parts that take equally long,
+                         Writes the results to dev/deep.md. Unless it is named, a step with fixed inputs runs only if they
+                         have changed. `--shard I/N` runs one of N parts that take equally long,
                          `--remaining` only the steps that have not passed on this tree, and `--seed N` repeats a run's inputs
 cargo xtask deep --merge [PAGE…]
                          add the results of other copies of that page; exit code 1 unless all steps have passed on this tree

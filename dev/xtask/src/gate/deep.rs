@@ -27,11 +27,17 @@ fn run_steps(root: &Path, all: &[Step], arguments: &[&str]) -> Result<bool, Stri
         for other in pages {
             results.merge(Results::read(Path::new(other))?);
         }
+        results.mark_unchanged(root, all);
         write(&results)?;
         return Ok(report(root, all, &results));
     }
     let options = Options::parse(arguments)?;
-    let chosen = options.select(all, &Results::committed(root)?, |step| results.has_passed_here(root, step))?;
+    results.mark_unchanged(root, all);
+    write(&results)?;
+    let chosen = options.select(all, &expected_times(root, all, &options)?, |step| {
+        (options.names.is_empty() && results.still_stands(root, step))
+            || (options.only_remaining && results.has_passed_here(root, step))
+    })?;
     let seed = options.seed.unwrap_or_else(|| RandomState::new().hash_one(()) as u32 % SEEDS);
     let passed = watched(root, || {
         let mut outcomes = Vec::new();
@@ -49,6 +55,7 @@ fn run_steps(root: &Path, all: &[Step], arguments: &[&str]) -> Result<bool, Stri
                 ended: results::now()?,
                 seconds: outcome.time.as_secs(),
                 seed: seeded.map(|_| seed),
+                unchanged_at: None,
             };
             // Another run in this checkout may have added results meanwhile.
             results = Results::read(&page)?;
@@ -62,9 +69,20 @@ fn run_steps(root: &Path, all: &[Step], arguments: &[&str]) -> Result<bool, Stri
     Ok(passed)
 }
 
+/// The committed results, without the time of the steps that will be skipped. Every shard computes the same.
+fn expected_times(root: &Path, all: &[Step], options: &Options<'_>) -> Result<Results, String> {
+    let mut committed = Results::committed(root)?;
+    for step in all {
+        if options.names.is_empty() && committed.still_stands(root, step) {
+            committed.0.entry(step.name.to_owned()).and_modify(|run| run.seconds = 0);
+        }
+    }
+    Ok(committed)
+}
+
 /// Says how many steps have passed on this tree, and returns whether all have.
 fn report(root: &Path, all: &[Step], results: &Results) -> bool {
-    let passed = all.iter().filter(|step| results.has_passed_here(root, step.name)).count();
+    let passed = all.iter().filter(|step| results.has_passed_here(root, step)).count();
     println!("{passed} of {} steps have passed on this tree; see {PAGE}", all.len());
     passed == all.len()
 }
@@ -98,7 +116,7 @@ impl<'a> Options<'a> {
         &self,
         all: &[Step],
         committed: &Results,
-        has_passed: impl Fn(&str) -> bool,
+        is_skipped: impl Fn(&Step) -> bool,
     ) -> Result<Vec<Step>, String> {
         let named = match self.names.is_empty() {
             true => all.to_vec(),
@@ -106,7 +124,7 @@ impl<'a> Options<'a> {
         };
         let shards = balance(&named, committed, self.shard.1);
         let of_shard = named.into_iter().zip(shards).filter(|(_, shard)| shard + 1 == self.shard.0);
-        Ok(of_shard.map(|(step, _)| step).filter(|step| !(self.only_remaining && has_passed(step.name))).collect())
+        Ok(of_shard.map(|(step, _)| step).filter(|step| !is_skipped(step)).collect())
     }
 }
 
@@ -176,7 +194,9 @@ mod tests {
         let all = ["a", "b", "c", "d", "e"].map(|name| Step::new(name, "true"));
         let selected = |line: &str| {
             let options = Options::parse(&Vec::from_iter(line.split(' ')))?;
-            options.select(&all, &Results::default(), |name| name == "a").map(|it| names(&it))
+            options
+                .select(&all, &Results::default(), |step| options.only_remaining && step.name == "a")
+                .map(|it| names(&it))
         };
         assert_eq!(selected("--shard 1/2").unwrap(), "a, c, e");
         assert_eq!(selected("--remaining --shard=1/2").unwrap(), "c, e");
@@ -244,6 +264,59 @@ mod tests {
         assert_eq!([remaining(), remaining()], [(true, true); 2]);
         commit(root);
         assert_eq!([remaining(), remaining()], [(true, true), (true, false)]);
+    }
+
+    /// A step that depends on the folder `pinned`, and leaves a file when it runs.
+    fn settled_step(root: &Path) -> [Step; 1] {
+        fs::create_dir(root.join("pinned")).unwrap();
+        fs::write(root.join("pinned/version"), "1").unwrap();
+        commit(root);
+        let all = [Step { inputs: vec!["pinned"], ..Step::new("facts", "touch target/ran") }];
+        assert!(is_run(root, &all, &[]));
+        all
+    }
+
+    fn is_run(root: &Path, all: &[Step], arguments: &[&str]) -> bool {
+        assert_eq!(run_steps(root, all, arguments), Ok(true));
+        fs::remove_file(root.join("target/ran")).is_ok()
+    }
+
+    #[test]
+    fn a_settled_step_is_skipped_while_its_inputs_are_the_same_and_its_row_says_so() {
+        let folder = repository();
+        let (root, all) = (folder.path(), settled_step(folder.path()));
+        ["pinned.rs", "pinned/README.md"].iter().for_each(|file| fs::write(root.join(file), "").unwrap());
+        commit(root);
+        assert!(!is_run(root, &all, &[]));
+        let row = format!("| `facts` | passed; inputs unchanged at {} |", results::revision(root));
+        assert!(fs::read_to_string(root.join(PAGE)).unwrap().contains(&row));
+        assert_eq!(run_steps(root, &all, &["--merge"]), Ok(true));
+        assert!(is_run(root, &all, &["facts"]));
+    }
+
+    #[test]
+    fn a_settled_step_runs_again_when_an_input_changes_appears_or_moves_away() {
+        let changes: [fn(&Path) -> std::io::Result<()>; 3] = [
+            |root| fs::write(root.join("pinned/version"), "2"),
+            |root| fs::write(root.join("pinned/new"), ""),
+            |root| fs::rename(root.join("pinned/version"), root.join("version")),
+        ];
+        for change in changes {
+            let folder = repository();
+            let (root, all) = (folder.path(), settled_step(folder.path()));
+            change(root).unwrap();
+            assert_eq!(run_steps(root, &all, &["--merge"]), Ok(false));
+            commit(root);
+            assert!(is_run(root, &all, &[]));
+        }
+    }
+
+    #[test]
+    fn a_settled_step_that_has_failed_runs_again() {
+        let folder = repository();
+        let all = [Step { inputs: vec!["pinned"], ..Step::new("facts", "test -e target/ready") }];
+        assert_eq!(run_steps(folder.path(), &all, &[]), Ok(false));
+        assert_eq!(run_steps(folder.path(), &all, &[]), Ok(false));
     }
 
     #[test]

@@ -1,5 +1,9 @@
 //! The checks of the gate and of `deep`, and what each waits for.
 
+mod settled;
+
+use std::path::Path;
+
 use crate::build::BUILT;
 
 type Variables = &'static [(&'static str, &'static str)];
@@ -16,6 +20,9 @@ pub(super) struct Step {
     pub(super) needs_build: bool,
     /// Whether the step is CPU-bound. It then runs at the lowest priority, and uses the time in which other steps wait.
     pub(super) background: bool,
+    /// For a step of `deep` that is [settled]: the paths on which its result depends. Empty for the others, which
+    /// depend on the whole tree.
+    pub(super) inputs: Vec<&'static str>,
 }
 
 /// The name of the step that builds the programs.
@@ -41,22 +48,27 @@ const CLIPPY_SHIPPED: &str =
 const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept read_uncommitted batch_again";
 
 /// Replays the schedules that have shown a fault of our broker. The step `clients` has installed their clients.
-const SCHEDULES: &str = "cargo xtask clients --ci --schedule tests/clients/schedules";
+/// Apache Kafka starts only if a client fails.
+const SCHEDULES: &str = "cargo xtask clients --ci --schedule tests/clients/schedules --kafka --no-shrink";
 
 /// Quick classes of Apache Kafka's tests: one for each of its two test kits, and one of its tools.
 const KAFKA_TESTS: &str =
     "cargo xtask kafka-tests --jobs 1 OffsetCommitRequestTest DeleteTopicsRequestTest DeleteRecordsCommandTest";
-
-/// Reproduces the findings about share groups on a running Kafka.
-const SHARE_GROUPS: &str =
-    "mvn -q -f specs/findings/programs/pom.xml compile exec:java -Dexec.mainClass=bellwether.reelected.ShareGroups";
 
 const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
 const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";
 
 impl Step {
     pub(super) fn new(name: &'static str, command: &str) -> Step {
-        Step { name, command: command.to_string(), env: &[], after: None, needs_build: false, background: false }
+        Step {
+            name,
+            command: command.to_string(),
+            env: &[],
+            after: None,
+            needs_build: false,
+            background: false,
+            inputs: Vec::new(),
+        }
     }
 
     pub(super) fn with(self, env: Variables) -> Step {
@@ -73,6 +85,12 @@ impl Step {
 
     pub(super) fn background(self) -> Step {
         Step { background: true, ..self }
+    }
+
+    /// Whether a change of this file can change the result of a settled step.
+    pub(super) fn has_input(&self, file: &str) -> bool {
+        let is_in = |folder: &str| Path::new(file).starts_with(folder) && !file.ends_with(".md");
+        self.inputs.iter().any(|input| file == *input || is_in(input))
     }
 
     /// The step with this seed in its command, or `None` if it takes no seed.
@@ -150,6 +168,11 @@ fn loom() -> [Step; 2] {
 
 /// The slow checks: larger bounds, TLC besides the engine, all clients, and Kafka's own code.
 pub(super) fn deep() -> Vec<Step> {
+    [of_the_product(), settled::steps()].concat()
+}
+
+/// The slow checks that any change can affect.
+fn of_the_product() -> Vec<Step> {
     let (step, [loom, seeded]) = (Step::new, loom());
     vec![
         step("tests", "env PROPTEST_RNG_SEED=$SEED BELLWETHER_SEED=$SEED cargo xtask test --deep deep::"),
@@ -157,8 +180,6 @@ pub(super) fn deep() -> Vec<Step> {
         loom,
         seeded,
         step("conform", "cargo run --release -- conform"),
-        step("mutants", "cargo run --release --features mutants -- conform --mutant all"),
-        step("power", "cargo xtask power"),
         step("simulations", "cargo run --release -- conform --level sim --seed $SEED --seeds 1000 --twice"),
         step("restarts", "cargo run --release -- conform --level sim --restarts --seed $SEED --seeds 1000"),
         step("shares", "cargo run --release -- conform --level sim --shares --seed $SEED --seeds 1000"),
@@ -168,16 +189,11 @@ pub(super) fn deep() -> Vec<Step> {
             "cluster",
             "cargo run --release -- conform --level cluster --seconds 120 --only responses,guarantees,histories",
         ),
-        step("systems", "cargo xtask systems --out target/systems.md"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("survey", "cargo run --release -- check --survey --seed $SEED --mixes 300"),
         step("random-paths", "cargo run --release -- check --simulate --seed $SEED --paths 1000000"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
         step("oracle", "cargo run --release --example million"),
-        step("tla", "python3 specs/tla/compare.py --tables"),
-        step("tla-groups", "python3 specs/tla/compare.py --model groups --tables"),
-        step("tla-transactions", "python3 specs/tla/compare.py --model transactions --tables"),
-        step("tla-quorum", "python3 specs/tla/compare.py --model quorum --tables"),
         step(
             "sigkill",
             "env BELLWETHER_SEED=$SEED cargo test --release --test e2e sigkill -- --include-ignored --nocapture",
@@ -193,19 +209,14 @@ pub(super) fn deep() -> Vec<Step> {
         step("tools", "cargo test --release --test kafka_tools"),
         step("clients", "cargo xtask clients --kafka --out target/clients.md"),
         step("client-guarantees", "cargo xtask clients --guarantees"),
-        step("client-guarantees-kafka", "cargo xtask clients --guarantees --kafka"),
-        step("client-defaults", "cargo xtask clients --defaults"),
         step("schedules", "cargo xtask clients --schedules 300 --seed $SEED --kafka"),
         step("resets", "cargo xtask clients --resets 20"),
         step("kafka-tests", "cargo xtask kafka-tests"),
         step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
         step("kafka-python", "sh tests/clients/kafka_python/own_tests/run.sh"),
         step("recipes", "cargo xtask recipes"),
-        step("recipes-without", "cargo xtask recipes --without-faults"),
-        step("recipes-kafka", "cargo xtask recipes --kafka"),
-        step("applications", "cargo xtask applications --repeats 2"),
-        step("databases", "cargo xtask databases --repeats 2"),
-        step("frameworks", "cargo xtask frameworks"),
+        step("applications", "cargo xtask applications"),
+        step("databases", "cargo xtask databases"),
         step("precedence", "cargo xtask precedence --seed $SEED"),
         step("serializers", "cargo xtask serializers"),
         step("tutorials", "cargo xtask tutorials"),
@@ -216,16 +227,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("platforms", "cargo xtask platforms"),
         step("page", "npm --prefix tests/page run deep"),
         step("fuzz", "cargo xtask fuzz 3000000 --seed $SEED"),
-        step("kafka-traces", "cargo xtask kafka-traces faults --seed $SEED --runs 8"),
-        step("kafka-traces-tests", "cargo xtask kafka-traces tests"),
-        step("kafka-traces-mistakes", "cargo xtask kafka-traces mistakes"),
-        step("kafka-traces-findings", "cargo xtask kafka-traces finding"),
-        step("kafka-traces-repairs", "cargo xtask kafka-traces finding --repaired"),
         step("kafka-search", "cargo xtask kafka-search --seed $SEED --histories 2000 --coverage"),
-        step("kafka-search-mistakes", "cargo xtask kafka-search --mistakes"),
-        step("kafka-search-findings", "cargo xtask kafka-search --findings"),
-        step("findings", "specs/findings/programs/test.sh --confirm"),
-        step("share-groups", SHARE_GROUPS),
     ]
 }
 
