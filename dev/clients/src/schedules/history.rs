@@ -171,10 +171,19 @@ impl History {
         same_client.map(|member| member.member_id.as_str()).find(|id| !earlier().any(|earlier| earlier.lists(id)))
     }
 
-    /// Whether the process is missing in the descriptions just before and just after `at`.
-    pub(super) fn is_outside_the_group(&self, process: &Process, at: Instant) -> bool {
-        let around = self.descriptions.windows(2).find(|pair| pair[0].at <= at && at < pair[1].at);
-        around.is_some_and(|pair| pair.iter().all(|description| self.member_id(process, description).is_none()))
+    /// Whether the group has removed the process before `at`, and has not been stable with it since. A member that has
+    /// asked to join again goes on reading its old partitions until it gets new ones.
+    pub(super) fn is_removed(&self, process: &Process, at: Instant) -> bool {
+        let (mut was_listed, mut is_removed) = (false, false);
+        for description in self.descriptions.iter().take_while(|description| description.at <= at) {
+            if self.member_id(process, description).is_none() {
+                is_removed = was_listed;
+            } else {
+                was_listed = true;
+                is_removed &= !description.is_stable;
+            }
+        }
+        is_removed
     }
 
     /// Whether a member has been started for a second time.

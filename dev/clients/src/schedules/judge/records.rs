@@ -147,7 +147,7 @@ impl Judge<'_> {
                     }
                     let commit = life.and_then(|life| committed.get(&(life, record.partition)));
                     let Some(commit) = commit.filter(|commit| record.offset < **commit) else { continue };
-                    let is_removed = self.history.is_outside_the_group(&self.history.processes[position], at);
+                    let is_removed = self.history.is_removed(&self.history.processes[position], at);
                     if !(is_removed && self.excuses.apply(Excuse::RemovedReader)) {
                         let detail = format!("the group read {record} again after committing offset {commit}");
                         return Some(Failure { kind: Kind::Repeated, detail });

@@ -193,6 +193,17 @@ fn a_member_that_reads_again_after_its_removal_is_only_expelled() {
 }
 
 #[test]
+fn only_a_member_that_was_removed_and_has_no_new_assignment_counts_as_removed() {
+    let mut history = removed_at(running(MEMBER), 60);
+    for at in [0, 10] {
+        history.descriptions[at].members.clear();
+    }
+    history.descriptions[11].is_stable = false;
+    let is_removed = |at| history.is_removed(&history.processes[0], second(at));
+    assert_eq!(Vec::from_iter((0..60).filter(|at| is_removed(*at))), [10, 11]);
+}
+
+#[test]
 fn the_group_has_not_caught_up_until_it_reads_the_batch_or_a_later_record() {
     let log = log(0..3);
     assert_eq!(one_life([read(log[0])]).unread_partitions(&(1..2)), [0].into());
