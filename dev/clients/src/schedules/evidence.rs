@@ -20,8 +20,8 @@ const MUTANTS: [(Rule, Kind); 3] = [
     (Rule::FencingLeavesIsr, Kind::ProducerStalls),
 ];
 
-/// Most excuses are for races, so Kafka gets this many runs to need one.
-const RUNS_FOR_AN_EXCUSE: usize = 5;
+/// Some excuses are for races, so Kafka gets this many runs to need one.
+const RUNS_FOR_AN_EXCUSE: usize = 10;
 
 /// Whether the schedules catch each mutant. The search for a mutant ends soon after the first schedule that does.
 pub(super) fn catch_mutants(runner: &Runner<'_>, schedules: &[(String, Schedule)], kafka: &Software) -> bool {
