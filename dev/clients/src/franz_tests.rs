@@ -45,6 +45,8 @@ impl Suite {
             ("broker.session.timeout.ms", "9000"),
             ("replica.lag.time.max.ms", "30000"),
             ("replica.fetch.wait.max.ms", "500"),
+            // TestShareGroupETL waits for every record, but its members can release one five times, which archives it.
+            ("group.share.delivery.count.limit", "10"),
         ] {
             spec.config.push((name.into(), value.into()));
         }
