@@ -8,12 +8,11 @@ fn check(arguments: &str) -> Output {
 }
 
 #[test]
-fn the_command_of_the_readme_prints_its_counterexample() {
-    let block = |start| include_str!("../../../README.md").split_once(start).unwrap().1.split_once("```").unwrap().0;
-    let output = check(&block("$ cargo run --bin bellwether-check --").replace('\\', ""));
+fn a_loss_on_kafka_is_printed_and_exits_with_1() {
+    let output = check("--as kafka-4.4 --breaks acks.all-is-durable");
     let printed = String::from_utf8(output.stdout).unwrap();
     assert_eq!(output.status.code(), Some(1), "{printed}");
-    let conclusion = block("```text\n").lines().next().unwrap();
+    let conclusion = "Broker 1 leads, and lacks record 0, which was acknowledged with acks=all.";
     assert!(printed.contains(conclusion), "{printed}");
 }
 
