@@ -11,7 +11,7 @@ use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
 use crate::security::{Listener, Node, PASSWORD, USER};
 use crate::table::Summary;
-use crate::traces::judge_traces_if_small;
+use crate::traces::judge_traces;
 
 /// The tests to run. Each copies records through a chain of groups whose members join and leave.
 pub(crate) const TESTS: [&str; 2] = ["TestTxnEtl", "TestGroupETL"];
@@ -56,15 +56,13 @@ impl Suite {
             true => check(test, success, &output).map(|()| vec!["none".into()]),
             false => judge(test, success, &output),
         };
-        let trace = match cluster.stop().await {
-            Ok(()) => judge_traces_if_small(test, cluster.traces()),
-            Err(error) => Some(Err(error.to_string())),
-        };
+        let trace =
+            cluster.stop().await.map_err(|error| error.to_string()).and_then(|()| judge_traces(cluster.traces()));
         let summary = Summary {
             name: format!("franz-go, {test}"),
             versions: format!("franz-go {}", self.version),
             failure: outcome.clone().err(),
-            trace,
+            trace: Some(trace),
             seconds: begun.elapsed().as_secs_f64(),
         };
         Ok(Row { test, passed: outcome.unwrap_or_default(), summary })
@@ -114,7 +112,7 @@ fn check(test: &str, success: bool, output: &str) -> Result<(), String> {
     let is_bad = |line: &&str| ["--- FAIL", "--- SKIP", "panic:"].iter().any(|start| line.starts_with(start));
     let bad: Vec<&str> = lines().filter(is_bad).collect();
     if !success || !bad.is_empty() {
-        return Err(format!("it did not pass (--keep saves its log): {}", bad.join("; ")));
+        return Err(format!("it did not pass: {}", bad.join("; ")));
     }
     let passed = format!("--- PASS: {test} ");
     if lines().any(|line| line.starts_with(&passed)) { Ok(()) } else { Err("it did not run".into()) }

@@ -113,13 +113,13 @@ impl Harness<'_> {
     }
 
     fn apache(&self, kafka: Option<&Kafka>) -> anyhow::Result<Option<Apache>> {
-        let dir = std::path::absolute(self.dir.join("guarantees-kafka"))?;
+        let dir = self.files.dir().join("guarantees-kafka");
         kafka.map(|kafka| Apache::start(kafka, &dir)).transpose()
     }
 
     fn bench(&self, library: &'static Library, apache: Option<&Apache>) -> anyhow::Result<Bench<'_>> {
-        std::fs::create_dir_all(self.dir)?;
-        let log = self.dir.join(format!("{}-guarantees.log", library.name));
+        std::fs::create_dir_all(self.files.dir())?;
+        let log = self.files.dir().join(format!("{}-guarantees.log", library.name));
         Ok(Bench {
             library,
             program: self.program,

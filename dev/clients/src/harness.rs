@@ -15,10 +15,11 @@ use crate::install::Installed;
 use crate::parallel::{block_on, run_parallel};
 use crate::plan::Args;
 use crate::report::Records;
+use crate::run_files::RunFiles;
 use crate::scenario::Bench;
 use crate::security::{self, Certificates, Node};
 use crate::table::{GroupRow, Row};
-use crate::traces::{judge_traces, judge_traces_if_small};
+use crate::traces::judge_traces;
 use crate::values::{SIZE, values_of};
 use crate::{PARTITIONS, franz_tests, shares, transactions};
 
@@ -29,15 +30,14 @@ pub(crate) struct Harness<'a> {
     pub(crate) args: &'a Args,
     pub(crate) program: &'a Path,
     pub(crate) installed: &'a BTreeMap<&'static str, Installed>,
-    /// Directory for all files.
-    pub(crate) dir: &'a Path,
+    pub(crate) files: &'a RunFiles,
 }
 
 impl Harness<'_> {
     /// Creates this many records, and a file with their values.
     fn records(&self, count: usize) -> anyhow::Result<(Arc<Records>, PathBuf)> {
-        std::fs::create_dir_all(self.dir)?;
-        let values = self.dir.join(format!("values-{count}"));
+        std::fs::create_dir_all(self.files.dir())?;
+        let values = self.files.dir().join(format!("values-{count}"));
         let bytes = values_of(count, SIZE);
         std::fs::write(&values, &bytes)?;
         Ok((Arc::new(Records::new(&bytes, SIZE, PARTITIONS)), values))
@@ -49,19 +49,11 @@ impl Harness<'_> {
         spec
     }
 
-    /// Deletes a run's files unless `--keep` is set. They hold a hundred thousand records, five times, on three
-    /// brokers, which is too much to keep until the end.
-    fn clear(&self, dir: &Path) {
-        if self.args.keep.is_none() {
-            let _ = std::fs::remove_dir_all(dir);
-        }
-    }
-
     /// Tests writing and reading, two clients in parallel: they spend some of their time waiting for a killed leader.
     pub(crate) fn rows(&self, clients: &[&'static Client], count: usize) -> anyhow::Result<Vec<Row>> {
         let (records, values) = self.records(count)?;
         let rows = run_parallel(clients.iter().copied().enumerate().collect(), 2, |(i, client)| {
-            let dir = self.dir.join(client.name);
+            let dir = self.files.dir().join(client.name);
             let kept = &self.args.compressions;
             let bench = Bench {
                 client,
@@ -83,7 +75,7 @@ impl Harness<'_> {
             };
             let row = block_on(row(self, &dir, &bench, client))?;
             print_result(client.name, row.good(), &row.faults(), row.seconds);
-            self.clear(&dir);
+            self.files.end_run(&dir, row.good());
             Ok(row)
         });
         rows.into_iter().collect()
@@ -94,7 +86,7 @@ impl Harness<'_> {
         let (count, before, seconds) = if self.args.ci { (4_500, 30.0, 3.0) } else { (12_000, 60.0, 5.0) };
         let (records, values) = self.records(count)?;
         let rows = run_parallel(all, 3, |(client, protocol)| {
-            let dir = self.dir.join(format!("{}-{}-group", client.name, protocol.name()));
+            let dir = self.files.dir().join(format!("{}-{}-group", client.name, protocol.name()));
             let group = Group {
                 client,
                 protocol,
@@ -112,7 +104,7 @@ impl Harness<'_> {
             spec.config = group_config();
             let row = block_on(group_row(spec, &group))?;
             print_result(&row.name(), row.good(), &row.faults(), row.seconds);
-            self.clear(&dir);
+            self.files.end_run(&dir, row.good());
             Ok(row)
         });
         rows.into_iter().collect()
@@ -124,7 +116,7 @@ impl Harness<'_> {
         all: Vec<(&'static Client, Processing)>,
     ) -> anyhow::Result<Vec<transactions::Row>> {
         let rows = run_parallel(all, 3, |(client, processing)| {
-            let dir = self.dir.join(format!("{}-transactions", client.name));
+            let dir = self.files.dir().join(format!("{}-transactions", client.name));
             let run = transactions::Run {
                 client,
                 processing,
@@ -136,7 +128,7 @@ impl Harness<'_> {
             let row = block_on(run.row(self.spec(&dir)))?;
             let summary = row.summary();
             print_result(&summary.name, summary.good(), &summary.faults(), summary.seconds);
-            self.clear(&dir);
+            self.files.end_run(&dir, summary.good());
             Ok(row)
         });
         rows.into_iter().collect()
@@ -145,11 +137,11 @@ impl Harness<'_> {
     /// Tests share groups, one client after the other: three members and a cluster keep two cores busy.
     pub(crate) fn share_rows(&self, clients: Vec<&'static Client>) -> anyhow::Result<Vec<shares::Row>> {
         let run = |client: &'static Client| {
-            let dir = self.dir.join(format!("{}-shares", client.name));
+            let dir = self.files.dir().join(format!("{}-shares", client.name));
             let run = shares::Run::new(client.name, &self.installed[client.name], dir.join("clients"));
             let row = block_on(run.row(self.spec(&dir), if self.args.ci { 2 } else { self.args.kills }))?;
             print_result(&row.summary.name, row.summary.good(), &row.summary.faults(), row.summary.seconds);
-            self.clear(&dir);
+            self.files.end_run(&dir, row.summary.good());
             Ok(row)
         };
         clients.into_iter().map(run).collect()
@@ -165,7 +157,7 @@ impl Harness<'_> {
         if clients.is_empty() {
             return Ok((Vec::new(), Vec::new()));
         }
-        let dir = std::path::absolute(self.dir.join("security"))?;
+        let dir = self.files.dir().join("security");
         let certificates = Certificates::issue(&dir.join("certificates"))?;
         let ours = Node::ours(self.program, &self.args.broker_arguments, &certificates, &dir.join("bellwether"))?;
         let kafka = kafka.map(|kafka| Node::kafka(kafka, &certificates, &dir.join("kafka"))).transpose()?;
@@ -186,10 +178,10 @@ impl Harness<'_> {
         tests: impl Iterator<Item = &'static str>,
     ) -> anyhow::Result<Vec<franz_tests::Row>> {
         let run = |test| {
-            let dir = self.dir.join(test);
+            let dir = self.files.dir().join(test);
             let row = block_on(suite.row(test, self.spec(&dir)))?;
             print_result(&row.summary.name, row.summary.good(), &row.summary.faults(), row.summary.seconds);
-            self.clear(&dir);
+            self.files.end_run(&dir, row.summary.good());
             Ok(row)
         };
         tests.map(run).collect()
@@ -220,7 +212,7 @@ async fn group_row(spec: ClusterSpec, group: &Group<'_>) -> anyhow::Result<Group
 async fn row(harness: &Harness<'_>, dir: &Path, bench: &Bench<'_>, client: &'static Client) -> anyhow::Result<Row> {
     let begun = Instant::now();
     std::fs::create_dir_all(&bench.logs)?;
-    let mut row = Row { client, versions: String::new(), cells: BTreeMap::new(), trace: None, seconds: 0.0 };
+    let mut row = Row { client, versions: String::new(), cells: BTreeMap::new(), trace: Ok(0), seconds: 0.0 };
     let (mut traces, mut broken) = (Vec::new(), None);
     for scenario in harness.args.scenarios() {
         let spec = ClusterSpec { config: scenario.config(), ..harness.spec(&dir.join(scenario.name())) };
@@ -237,7 +229,7 @@ async fn row(harness: &Harness<'_>, dir: &Path, bench: &Bench<'_>, client: &'sta
             break;
         }
     }
-    row.trace = broken.map(Err).or_else(|| judge_traces_if_small(client.name, &traces));
+    row.trace = broken.map_or_else(|| judge_traces(&traces), Err);
     row.seconds = begun.elapsed().as_secs_f64();
     Ok(row)
 }

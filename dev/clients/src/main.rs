@@ -19,6 +19,7 @@ mod program;
 mod report;
 mod resets;
 mod results;
+mod run_files;
 mod scenario;
 mod schedules;
 mod security;

@@ -31,7 +31,7 @@ use crate::schedules;
                   Example: cargo xtask clients --schedules 20 --seed 1 --kafka"
 )]
 pub(crate) struct Args {
-    /// Number of records per client and compression type. Groups always read 12,000. Traces above 1 GiB are not checked
+    /// Number of records per client and compression type. Groups always read 12,000
     #[arg(long, default_value_t = 100_000)]
     pub(crate) records: usize,
     /// Run what CI runs: 5,000 records, 4,500 for groups, 2 kills in transactions and, unless clients are named, only
@@ -99,7 +99,7 @@ pub(crate) struct Args {
     /// An extra argument for every broker, such as --broker-argument=--mutant
     #[arg(long = "broker-argument", value_name = "ARGUMENT", allow_hyphen_values = true)]
     pub(crate) broker_arguments: Vec<String>,
-    /// Keep data, logs and traces in this directory
+    /// Keep the data, logs and traces of all runs in this directory. Otherwise only failed runs keep theirs
     #[arg(long, value_name = "DIR")]
     pub(crate) keep: Option<PathBuf>,
     #[command(flatten)]

@@ -22,6 +22,7 @@ use crate::parallel::run_parallel;
 use crate::plan::Args;
 use crate::program::Program;
 use crate::report::Event;
+use crate::run_files::RunFiles;
 use crate::schedules::{SIZE, records};
 
 const TOPIC: &str = "orders";
@@ -51,7 +52,7 @@ pub(crate) fn check(args: &Args, resets: usize, program: &Path, places: &Places)
     let clients: Vec<_> = CLIENTS.iter().filter(is_wanted).collect();
     ensure!(!clients.is_empty(), "nothing to run: only these clients are tested over resets: {CLIENTS_GATE:?}");
     let installed = install_all(&clients, places)?;
-    let scratch = tempfile::tempdir_in(&places.build)?;
+    let files = RunFiles::new(args.keep.as_deref(), &places.build)?;
     let mut cases = Vec::new();
     for client in clients {
         for protocol in client.groups.iter().filter(|protocol| **protocol != Protocol::Changing) {
@@ -60,7 +61,7 @@ pub(crate) fn check(args: &Args, resets: usize, program: &Path, places: &Places)
     }
     let passed = run_parallel(cases, 4, |(client, protocol, nodes)| {
         let (name, begun) = (format!("{client}-{}-{nodes}", protocol.name()), Instant::now());
-        let dir = args.keep.as_deref().unwrap_or(scratch.path()).join(&name);
+        let dir = files.dir().join(&name);
         let broker = SETTINGS.iter().fold(Broker::builder().binary(program), |it, (name, ms)| it.config(name, ms));
         let broker = args.broker_arguments.iter().fold(broker, Builder::arg);
         let commits_without_epoch = client == "java" && protocol == Protocol::Consumer;
@@ -71,6 +72,7 @@ pub(crate) fn check(args: &Args, resets: usize, program: &Path, places: &Places)
         let outcome = run.and_then(|run| Run { commits_without_epoch, ..run }.go(resets));
         let faults = Vec::from_iter(outcome.err().map(|error| format!("{name}: {error:#}")));
         print_result(&name, faults.is_empty(), &faults, begun.elapsed().as_secs_f64());
+        files.end_run(&dir, faults.is_empty());
         faults.is_empty()
     });
     let (good, restarts) = (passed.iter().filter(|passed| **passed).count(), resets / RESETS_PER_RESTART);

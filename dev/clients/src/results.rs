@@ -1,7 +1,7 @@
 //! Collects the results of the selected tests: as tables on the terminal, and as a page.
 
 use std::fmt::Write as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::time::Instant;
 
@@ -12,6 +12,7 @@ use crate::harness::Harness;
 use crate::install::{self, Places, install_all};
 use crate::page::{Entry, Page};
 use crate::plan::{Args, Plan};
+use crate::run_files::RunFiles;
 use crate::scenario::Scenario;
 use crate::table::{self, GroupRow, Row, Summary, markdown, markdown_of_groups, versions_and_faults};
 use crate::{franz_tests, guarantees, security, shares, transactions};
@@ -38,16 +39,23 @@ pub(crate) fn check(
     let kafka = get_kafka()?;
     eprintln!("{} clients are ready after {:.0} s", clients.len(), begun.elapsed().as_secs_f64());
 
-    let scratch = tempfile::tempdir_in(&places.build)?;
-    let harness = Harness {
-        args,
-        program,
-        installed: &installed,
-        dir: args.keep.as_ref().map_or(scratch.path(), PathBuf::as_path),
+    let files = RunFiles::new(args.keep.as_deref(), &places.build)?;
+    let harness = Harness { args, program, installed: &installed, files: &files };
+    let has_passed = match &args.departure {
+        Some(id) => harness.reproduce(id, kafka.as_ref())?,
+        None => run_tables(&harness, plan, suite.as_ref(), kafka.as_ref())?,
     };
-    if let Some(id) = &args.departure {
-        return harness.reproduce(id, kafka.as_ref());
-    }
+    files.end_run(files.dir(), has_passed);
+    Ok(has_passed)
+}
+
+fn run_tables(
+    harness: &Harness<'_>,
+    plan: Plan,
+    suite: Option<&franz_tests::Suite>,
+    kafka: Option<&Kafka>,
+) -> anyhow::Result<bool> {
+    let args = harness.args;
     let count = if args.ci { 5_000 } else { args.records };
     let rows = if plan.alone.is_empty() { Vec::new() } else { harness.rows(&plan.alone, count)? };
     let groups = if plan.groups.is_empty() { Vec::new() } else { harness.group_rows(plan.groups)? };
@@ -55,11 +63,11 @@ pub(crate) fn check(
     let shares = harness.share_rows(plan.shares)?;
     let tests = [(plan.franz_tests, &franz_tests::TESTS[..]), (plan.franz_shares, &franz_tests::SHARES)];
     let tests = tests.into_iter().filter(|(is_wanted, _)| *is_wanted).flat_map(|(_, tests)| tests).copied();
-    let mut franz = suite.as_ref().map_or(Ok(Vec::new()), |suite| harness.franz_rows(suite, tests))?;
-    let logins = suite.as_ref().filter(|_| plan.franz_logins);
-    let (secured, logins) = harness.security_rows(&plan.security, kafka.as_ref(), logins)?;
+    let mut franz = suite.map_or(Ok(Vec::new()), |suite| harness.franz_rows(suite, tests))?;
+    let logins = suite.filter(|_| plan.franz_logins);
+    let (secured, logins) = harness.security_rows(&plan.security, kafka, logins)?;
     franz.extend(logins);
-    let claims = harness.guarantee_rows(&plan.guarantees, kafka.as_ref())?;
+    let claims = harness.guarantee_rows(&plan.guarantees, kafka)?;
     let others: Vec<Summary> = transactions
         .iter()
         .map(transactions::Row::summary)
@@ -81,7 +89,7 @@ pub(crate) fn check(
         let page = Page {
             records: count,
             kills: if args.ci { 2 } else { args.kills },
-            kafka: kafka.as_ref().map(|_| security::KAFKA),
+            kafka: kafka.map(|_| security::KAFKA),
             steady: rows.iter().flat_map(|row| row.entries(Scenario::Steady)).collect(),
             killed: rows.iter().flat_map(|row| row.entries(Scenario::Kill)).collect(),
             groups: groups.iter().map(|row| Entry::judged(row.client.name, row.protocol.name(), row.good())).collect(),

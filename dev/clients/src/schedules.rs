@@ -38,6 +38,7 @@ use clap::ValueEnum as _;
 use crate::catalog;
 use crate::install::{Places, install_all};
 use crate::plan::Args;
+use crate::run_files::RunFiles;
 pub(crate) use application::{SIZE, records};
 use runner::Runner;
 use schedule::{Library, Schedule, word};
@@ -148,7 +149,7 @@ pub(crate) fn check(args: &Args, program: &Path, places: &Places, kafka: Option<
     ensure!(!used.is_empty(), "nothing to run: no schedule is selected");
     let clients: Vec<_> = catalog::CLIENTS.iter().filter(|client| used.iter().any(|it| it == client.name)).collect();
     let installed = install_all(&clients, places)?;
-    let mut scratch = tempfile::TempDir::with_prefix_in("schedules-", &places.build)?;
+    let files = RunFiles::new(args.keep.as_deref(), &places.build)?;
     let runner = Runner {
         ours: Software::Program(program.to_owned()),
         broker_arguments: args.broker_arguments.clone(),
@@ -157,8 +158,7 @@ pub(crate) fn check(args: &Args, program: &Path, places: &Places, kafka: Option<
         installed: &installed,
         records: records(),
         jobs: options.jobs.into(),
-        dir: std::path::absolute(args.keep.as_deref().unwrap_or(scratch.path()))?,
-        keeps_all: args.keep.is_some(),
+        files: &files,
         runs: &AtomicUsize::new(0),
     };
 
@@ -177,11 +177,6 @@ pub(crate) fn check(args: &Args, program: &Path, places: &Places, kafka: Option<
             summary::exit_code(&cases)
         }
     };
-    let has_logs = fs::read_dir(scratch.path())?.next().is_some();
-    if has_logs {
-        scratch.disable_cleanup(true);
-        eprintln!("the logs of the runs that have failed are in {}", scratch.path().display());
-    }
     Ok(ExitCode::from(code))
 }
 

@@ -15,9 +15,8 @@ pub(crate) struct Row {
     pub(crate) client: &'static Client,
     pub(crate) versions: String,
     pub(crate) cells: BTreeMap<(Scenario, &'static str), Cell>,
-    /// The number of events in the brokers' traces if the model explains them all, or the reason for rejection. None if
-    /// not checked.
-    pub(crate) trace: Option<Result<u64, String>>,
+    /// The number of events in the brokers' traces if the model explains them all, or the reason for rejection.
+    pub(crate) trace: Result<u64, String>,
     pub(crate) seconds: f64,
 }
 
@@ -38,7 +37,7 @@ impl Row {
     pub(crate) fn good(&self) -> bool {
         self.cells.values().all(|cell| matches!(cell, Cell::Good { .. }))
             && !self.cells.is_empty()
-            && !matches!(self.trace, Some(Err(_)))
+            && self.trace.is_ok()
     }
 
     /// All failures, one per line.
@@ -50,7 +49,7 @@ impl Row {
                 faults.push(format!("{name}, {}, {compression}: {why}", scenario.name()));
             }
         }
-        if let Some(Err(why)) = &self.trace {
+        if let Err(why) = &self.trace {
             faults.push(format!("{name}, trace: {why}"));
         }
         faults
@@ -177,7 +176,7 @@ pub(crate) fn runs(rows: &[Row], groups: &[GroupRow], others: &[Summary]) -> Vec
         trace,
         seconds,
     };
-    let alone = rows.iter().map(|row| run(row.client.name.into(), &row.versions, row.trace.clone(), row.seconds));
+    let alone = rows.iter().map(|row| run(row.client.name.into(), &row.versions, Some(row.trace.clone()), row.seconds));
     let groups = groups.iter().map(|row| run(row.name(), &row.progress.versions, Some(row.trace.clone()), row.seconds));
     alone.chain(groups).chain(others.iter().cloned()).collect()
 }
@@ -245,7 +244,7 @@ mod tests {
     use super::*;
     use crate::catalog::named;
 
-    fn row(cell: Cell, trace: Option<Result<u64, String>>) -> Row {
+    fn row(cell: Cell, trace: Result<u64, String>) -> Row {
         let cells = BTreeMap::from([((Scenario::Kill, "none"), cell)]);
         Row { client: named("kafkajs").unwrap(), versions: "1".into(), cells, trace, seconds: 1.0 }
     }
@@ -253,10 +252,10 @@ mod tests {
     #[test]
     fn a_row_passes_only_if_all_its_cells_and_the_trace_do() {
         let good = || Cell::Good { again: 3 };
-        assert!(row(good(), None).good() && row(good(), Some(Ok(1))).good());
-        assert!(!row(Cell::Bad("no".into()), None).good());
-        assert!(!row(good(), Some(Err("no".into()))).good());
-        assert!(!Row { cells: BTreeMap::new(), ..row(good(), None) }.good());
+        assert!(row(good(), Ok(1)).good());
+        assert!(!row(Cell::Bad("no".into()), Ok(1)).good());
+        assert!(!row(good(), Err("no".into())).good());
+        assert!(!Row { cells: BTreeMap::new(), ..row(good(), Ok(1)) }.good());
     }
 
     fn whole(row: Row) -> String {
@@ -294,13 +293,13 @@ mod tests {
 
     #[test]
     fn the_table_shows_every_kind_of_cell() {
-        let text = whole(row(Cell::Good { again: 3 }, Some(Ok(7))));
+        let text = whole(row(Cell::Good { again: 3 }, Ok(7)));
         assert!(
             text.contains("| kafkajs, idempotent | ok, 3 twice | not run | not run | not supported | not supported |"),
             "{text}"
         );
         assert!(text.contains("| kafkajs | 1 | 7 accepted | 1 |") && !text.contains("Failures"), "{text}");
-        let text = whole(row(Cell::Bad("a\nb".into()), Some(Err("c".into()))));
+        let text = whole(row(Cell::Bad("a\nb".into()), Err("c".into())));
         assert!(text.contains("| **FAILED** |") && text.contains("- kafkajs, kill, none: a b\n"), "{text}");
         assert!(text.contains("- kafkajs, trace: c"), "{text}");
     }

@@ -1,8 +1,6 @@
 //! Runs schedules: once on our broker, in pairs with Apache Kafka, and in smaller and smaller versions.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant;
@@ -18,6 +16,7 @@ use super::{run, shrink};
 use crate::install::Installed;
 use crate::parallel::{block_on, run_parallel};
 use crate::report::Records;
+use crate::run_files::RunFiles;
 
 /// A schedule gets this many more pairs in place of those that could not be carried out.
 const SPARE_PAIRS: usize = 2;
@@ -35,10 +34,7 @@ pub(super) struct Runner<'a> {
     pub(super) records: Arc<Records>,
     /// How many schedules run at a time on our broker.
     pub(super) jobs: usize,
-    /// Each run has a directory in this one. A run that fails keeps it.
-    pub(super) dir: PathBuf,
-    /// Whether a run that passes keeps its directory too.
-    pub(super) keeps_all: bool,
+    pub(super) files: &'a RunFiles,
     /// The number of runs so far.
     pub(super) runs: &'a AtomicUsize,
 }
@@ -49,7 +45,7 @@ impl Runner<'_> {
         let begun = Instant::now();
         let number = 1 + self.runs.fetch_add(1, Ordering::Relaxed);
         let broker = if matches!(software, Software::Kafka(_)) { "kafka" } else { "ours" };
-        let dir = self.dir.join(format!("{}-{broker}-{number}", name.replace(' ', "-")));
+        let dir = self.files.dir().join(format!("{}-{broker}-{number}", name.replace(' ', "-")));
         let setup = run::Setup {
             software,
             broker_arguments: &self.broker_arguments,
@@ -64,11 +60,7 @@ impl Runner<'_> {
         let seconds = begun.elapsed().as_secs();
         let excuses = String::from_iter(outcome.excuses.iter().map(|excuse| format!(" [{}]", word(*excuse))));
         eprintln!("run {number}, {name}, {}, {broker}, {seconds} s: {outcome}{excuses}", word(schedule.client));
-        if self.keeps_all || !outcome.has_passed() {
-            outcome.logs = Some(dir);
-        } else if let Err(error) = fs::remove_dir_all(&dir) {
-            eprintln!("cannot remove {}: {error}", dir.display());
-        }
+        outcome.logs = self.files.end_run(&dir, outcome.has_passed()).then_some(dir);
         outcome
     }
 
