@@ -15,6 +15,9 @@ from contextlib import contextmanager
 HOLD = 0.05
 # A processor aborts every n-th transaction.
 ABORT_EVERY = 10
+# The mode `produce` has at most this many records without a result. With a longer queue, a record can time out on a
+# slow machine before the library has sent it.
+MAX_PENDING = 5000
 
 
 def tell(*what):

@@ -59,6 +59,7 @@ def produce(args):
         "compression.type": args.compression,
         "linger.ms": 5,
         "message.timeout.ms": 60000,
+        "queue.buffering.max.messages": contract.MAX_PENDING,
     })
 
     def delivered(number):

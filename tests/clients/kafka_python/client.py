@@ -3,6 +3,7 @@
 import logging
 import os
 import sys
+import threading
 import time
 from argparse import Namespace
 from pathlib import Path
@@ -67,13 +68,15 @@ def produce(args):
         linger_ms=5,
         max_block_ms=60000,
     )
-    pace = contract.Pace(args)
+    pace, room = contract.Pace(args), threading.Semaphore(contract.MAX_PENDING)
     for record in contract.records(args):
         while (ahead := pace.ahead(record.number)) > 0:
             time.sleep(ahead)
+        room.acquire()
         sent = producer.send(args.topic, record.value, record.key, record.headers, partition=record.partition)
         sent.add_callback(lambda told, number=record.number: contract.acknowledged(number, told.partition, told.offset))
         sent.add_errback(lambda error, number=record.number: contract.failed(number, error))
+        sent.add_both(lambda _: room.release())
     producer.flush(timeout=90)
     producer.close(timeout=30)
 

@@ -55,6 +55,7 @@ def produce(args):
     writers = [
         kcat(args, "-P", "-t", args.topic, "-p", str(partition), "-K", "\t", "-z", args.compression, "-vvv",
              "-X", "acks=all", "-X", "linger.ms=5", "-X", "message.timeout.ms=60000", "-X", "retry.backoff.ms=20",
+             "-X", f"queue.buffering.max.messages={contract.MAX_PENDING // args.partitions}",
              "-X", f"enable.idempotence={str(idempotent).lower()}",
              # Without idempotence, a retried record must not overtake another one.
              *([] if idempotent else ["-X", "max.in.flight.requests.per.connection=1"]),
