@@ -103,7 +103,6 @@ def run(folder, description, groups, cases):
     add("names", nargs="*", metavar="NAME", help=f"sweep only these applications, or those of these {groups}")
     add("--binary", metavar="FILE", type=Path, required=True, help="test this binary instead of building one")
     add("--fixed", type=int, metavar="N", default=1, help="sweep each fixed version this often (default: 1)")
-    add("--twins", type=int, dest="fixed", default=argparse.SUPPRESS, help=argparse.SUPPRESS)
     add("--repeats", type=int, metavar="N", default=1, help="run each printed command this often (default: 1)")
     args = parser.parse_intermixed_args()
     if min(args.fixed, args.repeats) < 0:
