@@ -55,6 +55,9 @@ const SCHEDULES: &str = "cargo xtask clients --ci --schedule tests/clients/sched
 const KAFKA_TESTS: &str =
     "cargo xtask kafka-tests --jobs 1 OffsetCommitRequestTest DeleteTopicsRequestTest DeleteRecordsCommandTest";
 
+/// Runs the slow tests that the filters after it select.
+const RUN_SLOW_TESTS: &str = "env PROPTEST_RNG_SEED=$SEED BELLWETHER_SEED=$SEED cargo xtask test --deep";
+
 const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
 const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";
 
@@ -175,7 +178,7 @@ pub(super) fn deep() -> Vec<Step> {
 fn of_the_product() -> Vec<Step> {
     let (step, [loom, seeded]) = (Step::new, loom());
     vec![
-        step("tests", "env PROPTEST_RNG_SEED=$SEED BELLWETHER_SEED=$SEED cargo xtask test --deep deep::"),
+        step("tests", &format!("{RUN_SLOW_TESTS} deep:: {}", settled::skip_slow_tests())),
         doc(),
         loom,
         seeded,

@@ -4,7 +4,7 @@
 //! An input is a file or a folder. A folder does not include its Markdown pages. The libraries that a harness merely uses,
 //! such as our client, are no inputs: the other steps test those after every change.
 
-use super::Step;
+use super::{RUN_SLOW_TESTS, Step};
 
 /// This file, which has the commands.
 const THIS_FILE: &str = "dev/xtask/src/gate/steps/settled.rs";
@@ -37,12 +37,44 @@ const FINDINGS: &[&str] = &["specs/findings/programs"];
 const SHARE_GROUPS: &str =
     "mvn -q -f specs/findings/programs/pom.xml compile exec:java -Dexec.mainClass=bellwether.reelected.ShareGroups";
 
+/// Slow tests of a checker: the name of their step, the filters that select them, and their inputs.
+const SLOW_TESTS: [(&str, &str, &[&[&str]]); 4] = [
+    (
+        "engine-tests",
+        "engine::deep:: reduction:: simulation::deep:: with_stateright::deep::",
+        &[MODELS, &["docs/library.md"]],
+    ),
+    (
+        "proof-tests",
+        "mutation::deep:: deep::both_solvers_prove deep::every_rule_of_a_specification",
+        &[MODELS, &["tests/prove", "src/prove.rs"]],
+    ),
+    (
+        "oracle-tests",
+        "mutations::deep:: bad::deep::",
+        &[MODELS, &["conformance/oracle", "conformance/oracle/deviations.md", "dev/model-tests", "impl/core"]],
+    ),
+    (
+        "suite-tests",
+        "anomalies::deep:: mutants::deep::",
+        &[SUITE, &["tests/conform", "tests/e2e/mutants.rs", "impl/core"]],
+    ),
+];
+
+/// The arguments that leave out the slow tests which have a step here.
+pub(super) fn skip_slow_tests() -> String {
+    let filters = SLOW_TESTS.iter().flat_map(|(_, filters, _)| filters.split(' '));
+    Vec::from_iter(filters.map(|filter| format!("--skip {filter}"))).join(" ")
+}
+
 fn step(name: &'static str, command: &str, inputs: &[&[&'static str]]) -> Step {
     Step { inputs: [&inputs.concat()[..], &[THIS_FILE]].concat(), ..Step::new(name, command) }
 }
 
 pub(super) fn steps() -> Vec<Step> {
-    [tests_of_checkers(), tlc(), facts_about_others()].concat()
+    let slow_tests =
+        SLOW_TESTS.map(|(name, filters, inputs)| step(name, &format!("{RUN_SLOW_TESTS} {filters}"), inputs));
+    [slow_tests.to_vec(), tests_of_checkers(), tlc(), facts_about_others()].concat()
 }
 
 fn tests_of_checkers() -> Vec<Step> {
