@@ -68,11 +68,13 @@ const PREMISES: [Rule; 14] = [
 /// both are on, and in Kafka's model. So a mutant of Bellwether's protocol without one of them is explored in full.
 const LACKING_IN_KAFKA: [Rule; 2] = [Rule::LeaderForgetsFollowers, Rule::IsrKeepsProposal];
 
-/// Whether tests compare the reduction with the full search for such rules: Kafka's, ours, and ours without any one.
+/// Whether no rule of the protocol is missing, or one missing rule is the only change. Tests compare the reduction with
+/// the full search for each missing rule, in Kafka's protocol and in ours, but not together with another change.
 fn is_compared(rules: Rules) -> bool {
-    let (protocol, most) = if rules.has_kafka_steps() { (Protocol::Kafka44, 0) } else { (Protocol::Design, 1) };
+    let protocol = if rules.has_kafka_steps() { Protocol::Kafka44 } else { Protocol::Design };
     let all = protocol.rules();
-    Rule::ALL.iter().filter(|rule| all.holds(**rule) && !rules.holds(**rule)).count() <= most
+    let missing = Rule::ALL.iter().find(|rule| all.holds(**rule) && !rules.holds(**rule));
+    missing.is_none_or(|rule| rules == all.without(*rule))
 }
 
 impl Replication {
