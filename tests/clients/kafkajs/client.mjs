@@ -129,7 +129,11 @@ async function member(args) {
     console.error(`crash: ${error}`)
     if (!restart) fatal = error
   })
-  consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => assigned(payload.memberAssignment[args.topic] ?? []))
+  let owned = []
+  consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
+    owned = payload.memberAssignment[args.topic] ?? []
+    assigned(owned)
+  })
   consumer.on(consumer.events.COMMIT_OFFSETS, ({ payload }) => {
     for (const { partition, offset } of payload.topics.flatMap(({ partitions }) => partitions)) {
       committed(Number(partition), offset)
@@ -138,9 +142,17 @@ async function member(args) {
   await consumer.connect()
   await consumer.subscribe({ topics: [args.topic], fromBeginning: true })
   await consumer.run({
-    // The library commits after each batch.
-    eachMessage: async ({ partition, message: { offset, key, value, headers } }) => {
-      await work(partition, offset, key, value, pairs(headers))
+    // The library commits the resolved offsets after each batch.
+    eachBatchAutoResolve: false,
+    eachBatch: async ({ batch: { partition, messages }, resolveOffset, heartbeat, isRunning }) => {
+      for (const { offset, key, value, headers } of messages) {
+        // After an error in one fetch, the library joins the group again, but still delivers the batches of other
+        // fetches. Their partitions may belong to another member by then.
+        if (!isRunning() || !owned.includes(partition)) return
+        await work(partition, offset, key, value, pairs(headers))
+        resolveOffset(offset)
+        await heartbeat()
+      }
     }
   })
   while (!state.told && !fatal) await sleep(20)
