@@ -17,7 +17,7 @@ use bellwether_wire::messages::{
 
 use super::TOPIC;
 use super::failure::{Failure, Kind};
-use super::history::Record;
+use super::history::{Record, Stored};
 use super::timeouts::{OPERATION, STALL};
 
 pub(super) const OFFSETS: &str = "__consumer_offsets";
@@ -281,23 +281,29 @@ impl Admin {
     }
 
     /// The topic's committed records.
-    pub(super) async fn read_topic(&self, partitions: i32) -> anyhow::Result<Vec<Record>> {
+    pub(super) async fn read_topic(&self, partitions: i32) -> anyhow::Result<Stored> {
         // A new client, because this one may know a topic that has since been deleted.
         let client = Client::connect(&Vec::from_iter(self.running.values().cloned()), ClientConfig::default()).await?;
-        let mut stored = Vec::new();
+        let mut stored = Stored::default();
         for partition in 0..partitions {
             // A transaction's markers reach the partitions after its commit was acknowledged.
             let end = client.list_offset(TOPIC, partition, bellwether_client::LATEST).await?;
             let mut consumer = Consumer::new(&client, TOPIC, partition, 0, Duration::from_millis(100)).read_committed();
-            let deadline = Instant::now() + STALL;
+            let (deadline, mut last_epoch) = (Instant::now() + STALL, None);
             while consumer.position() < end {
                 if Instant::now() > deadline {
                     let detail = format!("a transaction stays open at {partition}@{}", consumer.position());
                     return Err(Failure { kind: Kind::GroupStalls, detail }.into());
                 }
-                for record in consumer.poll().await?.records {
+                let fetched = consumer.poll().await?;
+                for batch in &fetched.batches {
+                    if last_epoch.replace(batch.header.leader_epoch) < Some(batch.header.leader_epoch) {
+                        stored.epoch_starts.push((partition, batch.header.base_offset));
+                    }
+                }
+                for record in fetched.records {
                     let value = String::from_utf8_lossy(record.value.as_deref().unwrap_or_default());
-                    stored.push(Record { partition, offset: record.offset, number: value.parse()? });
+                    stored.records.push(Record { partition, offset: record.offset, number: value.parse()? });
                 }
             }
         }

@@ -38,11 +38,13 @@ impl fmt::Display for Record {
 }
 
 /// The topic's committed records, as we have read them ourselves.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Stored {
     /// The records below this number had their results when we began to read.
     pub(super) settled: usize,
     pub(super) records: Vec<Record>,
+    /// The partition and the first offset of each leader epoch.
+    pub(super) epoch_starts: Vec<(i32, i64)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -146,7 +146,7 @@ impl<'b> Run<'_, 'b> {
 
     async fn read_topic(&self) -> anyhow::Result<Stored> {
         let settled = self.application.borrow().history.settled();
-        Ok(Stored { settled, records: self.admin().read_topic(self.state.partitions).await? })
+        Ok(Stored { settled, ..self.admin().read_topic(self.state.partitions).await? })
     }
 
     /// A step that stalls ends the steps, with its [`Failure`] as the error.
@@ -270,11 +270,12 @@ impl<'b> Run<'_, 'b> {
     async fn write_too_large(&self) -> anyhow::Result<()> {
         let batch = self.send(Batch::TOO_LARGE).await?;
         let is_refused = matches!(self.application.borrow().history.sent[batch.start].result, Some(Err(_)));
-        // A partition without an earlier record of the producer accepts any sequence number.
-        let has_written = self.application.borrow().history.acknowledged().next().is_some();
+        // A partition without an earlier record of the producer accepts any sequence number, except in a transaction.
+        let sequence_is_checked = self.schedule.producer == Producer::Transactional
+            || self.application.borrow().history.acknowledged().next().is_some();
         if self.schedule.client == Library::Aiokafka
             && is_refused
-            && has_written
+            && sequence_is_checked
             && self.excuses.apply(Excuse::RefusedSequence)
         {
             self.restart_client(Role::Producer, End::Kill).await?;

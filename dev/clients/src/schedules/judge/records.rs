@@ -65,7 +65,10 @@ impl Judge<'_> {
         };
         let is_excused = |[skipped, next]: &[Record; 2]| {
             let is_the_cause = |earlier| {
-                self.had_position_between(earlier, skipped, next) && self.kept_its_position(earlier, skipped, next)
+                self.had_position_after(earlier, skipped)
+                    && (self.last_commit(earlier, next.partition) <= next.offset
+                        || self.epoch_starts_between(life, skipped, next))
+                    && self.kept_its_position(earlier, skipped, next)
             };
             (0..life).any(is_the_cause) && self.excuses.apply(Excuse::OldPosition)
         };
@@ -74,11 +77,18 @@ impl Judge<'_> {
         Some(Failure { kind: Kind::Skipped, detail: format!("the group read {next}, but not {skipped}") })
     }
 
-    /// Whether the group's position at the end of this life can have been after `skipped`, and not after `next`. That
-    /// position was between the group's last commit and the end of the log.
-    fn had_position_between(&self, life: usize, skipped: &Record, next: &Record) -> bool {
-        let last_commit = self.last_commit(life, next.partition);
-        last_commit <= next.offset && skipped.offset < self.highest_possible_end(life, next.partition)
+    /// Whether the group's position at the end of this life can have been after `skipped`. That position was between
+    /// the group's last commit and the end of the log.
+    fn had_position_after(&self, life: usize, skipped: &Record) -> bool {
+        skipped.offset < self.highest_possible_end(life, skipped.partition)
+    }
+
+    /// After a change of leader, a consumer whose position is beyond the end of the earlier leader epoch takes the log
+    /// for truncated, and goes back to that end (KIP-320).
+    fn epoch_starts_between(&self, life: usize, skipped: &Record, next: &Record) -> bool {
+        let mut starts = self.history.stored(life).into_iter().flat_map(|stored| &stored.epoch_starts);
+        starts
+            .any(|(partition, start)| *partition == next.partition && skipped.offset < *start && *start <= next.offset)
     }
 
     /// Whether a member that ran during this life's deletion has afterwards read `next`, or committed an offset that leads

@@ -13,7 +13,7 @@ fn log(numbers: impl IntoIterator<Item = usize>) -> Vec<Record> {
 }
 
 fn stored(records: Vec<Record>, settled: usize) -> Option<Stored> {
-    Some(Stored { settled, records })
+    Some(Stored { settled, records, epoch_starts: Vec::new() })
 }
 
 fn acknowledged(records: &[Record]) -> Vec<Sent> {
@@ -145,6 +145,19 @@ fn the_group_may_go_on_at_its_old_position_and_nowhere_else() {
     assert_eq!(kinds(&going_on_at(2)), [Kind::Skipped]);
     assert_eq!(passes_with(&going_on_at(3)), [Excuse::OldPosition].into());
     assert_eq!(kinds(&going_on_at(4)), [Kind::Skipped]);
+}
+
+#[test]
+fn the_group_may_go_back_from_its_old_position_only_to_the_start_of_a_leader_epoch() {
+    let going_on_at = |offset: usize, epoch_start| {
+        let mut history = two_lives(all_of_the_old(), reads(&log(NEW)[offset..]));
+        history.stored_at_the_end.as_mut().unwrap().epoch_starts = vec![(0, 0), epoch_start];
+        history
+    };
+    assert_eq!(passes_with(&going_on_at(2, (0, 2))), [Excuse::OldPosition].into());
+    for (offset, epoch_start) in [(2, (0, 1)), (2, (0, 3)), (2, (1, 2)), (4, (0, 4))] {
+        assert_eq!(kinds(&going_on_at(offset, epoch_start)), [Kind::Skipped]);
+    }
 }
 
 #[test]
