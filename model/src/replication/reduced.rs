@@ -69,7 +69,7 @@ const PREMISES: [Rule; 14] = [
 const LACKING_IN_KAFKA: [Rule; 2] = [Rule::LeaderForgetsFollowers, Rule::IsrKeepsProposal];
 
 /// Whether no rule of the protocol is missing, or one missing rule is the only change. Tests compare the reduction with
-/// the full search for each missing rule, in Kafka's protocol and in ours, but not together with another change.
+/// the full search for single missing rules, in Kafka's protocol and in ours, but not together with another change.
 fn is_compared(rules: Rules) -> bool {
     let protocol = if rules.has_kafka_steps() { Protocol::Kafka44 } else { Protocol::Design };
     let all = protocol.rules();

@@ -1,6 +1,6 @@
 //! The operator's part of a schedule: ordinary admin requests, each repeated until every broker shows its effect.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, bail};
@@ -280,16 +280,17 @@ impl Admin {
         Ok(partitions)
     }
 
-    /// The topic's committed records.
-    pub(super) async fn read_topic(&self, partitions: i32) -> anyhow::Result<Stored> {
+    /// Reads the topic's committed records. Those below the number `settled` have their results.
+    pub(super) async fn read_topic(&self, partitions: i32, settled: usize) -> anyhow::Result<Stored> {
         // A new client, because this one may know a topic that has since been deleted.
         let client = Client::connect(&Vec::from_iter(self.running.values().cloned()), ClientConfig::default()).await?;
-        let mut stored = Stored::default();
+        let mut stored = Stored { settled, records: Vec::new(), epoch_starts: Vec::new() };
         for partition in 0..partitions {
             // A transaction's markers reach the partitions after its commit was acknowledged.
             let end = client.list_offset(TOPIC, partition, bellwether_client::LATEST).await?;
             let mut consumer = Consumer::new(&client, TOPIC, partition, 0, Duration::from_millis(100)).read_committed();
-            let (deadline, mut last_epoch) = (Instant::now() + STALL, None);
+            let deadline = Instant::now() + STALL;
+            let mut epochs = BTreeSet::new();
             while consumer.position() < end {
                 if Instant::now() > deadline {
                     let detail = format!("a transaction stays open at {partition}@{}", consumer.position());
@@ -297,7 +298,7 @@ impl Admin {
                 }
                 let fetched = consumer.poll().await?;
                 for batch in &fetched.batches {
-                    if last_epoch.replace(batch.header.leader_epoch) < Some(batch.header.leader_epoch) {
+                    if epochs.insert(batch.header.leader_epoch) {
                         stored.epoch_starts.push((partition, batch.header.base_offset));
                     }
                 }

@@ -38,7 +38,7 @@ impl fmt::Display for Record {
 }
 
 /// The topic's committed records, as we have read them ourselves.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Stored {
     /// The records below this number had their results when we began to read.
     pub(super) settled: usize,

@@ -146,7 +146,7 @@ impl<'b> Run<'_, 'b> {
 
     async fn read_topic(&self) -> anyhow::Result<Stored> {
         let settled = self.application.borrow().history.settled();
-        Ok(Stored { settled, ..self.admin().read_topic(self.state.partitions).await? })
+        self.admin().read_topic(self.state.partitions, settled).await
     }
 
     /// A step that stalls ends the steps, with its [`Failure`] as the error.
