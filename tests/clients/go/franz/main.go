@@ -153,6 +153,15 @@ func (a *assignment) change(change func([]int32) []int32) {
 	contract.Assigned(append([]int32{}, a.has...))
 }
 
+// backoffWithin doubles from 250 ms like the library's backoff, and stops at a ninth of the session, as the defaults of
+// 5 s and 45 s do. With a longer backoff, a heartbeat has so few tries that two short outages can use them all up.
+func backoffWithin(session time.Duration) func(int) time.Duration {
+	return func(failures int) time.Duration {
+		doublings := min(max(failures-1, 0), 10)
+		return min(250*time.Millisecond<<doublings, session/9)
+	}
+}
+
 func member(a contract.Arguments) error {
 	ctx := contract.Context()
 	var has assignment
@@ -176,6 +185,9 @@ func member(a contract.Arguments) error {
 			has.remove(lost[a.Topic])
 		}),
 	)
+	if a.Backoffs == "default" {
+		opts = append(opts, kgo.RetryBackoffFn(backoffWithin(a.Session)))
+	}
 	if a.Instance != "" {
 		opts = append(opts, kgo.InstanceID(a.Instance))
 	}
