@@ -4,21 +4,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, bail};
-use bellwether_client::request::{self, topic_name};
-use bellwether_client::{Client, ClientConfig, Consumer, Partition, ResponseError, error_name};
+use bellwether_client::request::{self, TopicPartition, group_id, topic_name};
+use bellwether_client::{Client, ClientConfig, Consumer, Partition, Position, ResponseError, error_name};
 use bellwether_trace::NodeId;
 use bellwether_wire::Uuid;
 use bellwether_wire::messages::create_partitions_request::{CreatePartitionsAssignment, CreatePartitionsTopic};
 use bellwether_wire::messages::create_topics_request::{CreatableReplicaAssignment, CreatableTopic};
 use bellwether_wire::messages::{
     BrokerId, CreatePartitionsRequest, CreateTopicsRequest, ListPartitionReassignmentsRequest, MetadataRequest,
-    MetadataResponse,
+    MetadataResponse, OffsetCommitRequest,
 };
 
-use super::TOPIC;
 use super::failure::{Failure, Kind};
 use super::history::{Record, Stored};
 use super::timeouts::{OPERATION, STALL};
+use super::{GROUP, TOPIC};
 
 pub(super) const OFFSETS: &str = "__consumer_offsets";
 pub(super) const TRANSACTION_STATE: &str = "__transaction_state";
@@ -278,6 +278,14 @@ impl Admin {
             partitions.extend(topic.partitions.iter().map(|listed| (topic.name.to_string(), listed.partition_index)));
         }
         Ok(partitions)
+    }
+
+    /// Commits offset 0 in each partition. The group must have no members.
+    pub(super) async fn commit_start(&self, partitions: i32) -> anyhow::Result<()> {
+        let partitions = Vec::from_iter((0..partitions).map(|index| TopicPartition::new(TOPIC, index)));
+        let offsets = Vec::from_iter(partitions.iter().map(|partition| (partition, Position::at(0))));
+        let request = OffsetCommitRequest::default().with_group_id(group_id(GROUP));
+        until(OPERATION, async || Ok(Some(self.client.commit_offsets(request.clone(), &offsets).await?))).await
     }
 
     /// Reads the topic's committed records. Those below the number `settled` have their results.

@@ -175,6 +175,11 @@ impl<'b> Run<'_, 'b> {
         if self.state.nodes > 1 {
             admin.place_coordinators().await?;
         }
+        if self.schedule.client == Library::ConfluentKafka {
+            // If a leader stops while librdkafka asks it for the earliest offset, the request stays in that broker's queue.
+            // When the library drops the queue, it asks again and goes back to that offset, however far it has read.
+            admin.commit_start(PARTITIONS).await?;
+        }
         for role in [Role::Producer].into_iter().chain(FIRST_MEMBERS.map(Role::Member)) {
             self.application.borrow_mut().start(role)?;
         }
