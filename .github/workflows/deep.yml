@@ -22,7 +22,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/toolchains
-      - name: Install what the steps `tests`, `page` and `platforms` need
+      - name: Install what the steps `proof-tests`, `page` and `platforms` need
         run: |
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends cvc5 prometheus \
