@@ -63,7 +63,6 @@ const OF_SHARES: &[(&str, &[&str])] = &[
     ("a lock that expired", &["share-step expire"]),
     ("a share session that ended with records", &["share-step close"]),
     ("a write of share state that failed", &["share-step failed"]),
-    ("a write of share state that was fenced", &["share-refused"]),
     ("a leader that took over records in flight", &["share-load found"]),
     ("a log start that passed a share group", &["share-step skip"]),
     ("a reset of a start offset", &["share-group reset"]),

@@ -54,6 +54,13 @@ fn a_simulation_of_a_share_group_has_records_that_come_again_and_is_repeatable()
 }
 
 #[test]
+fn the_model_explains_a_write_of_share_state_that_the_log_refuses() {
+    let outcome = bellwether_sim::timed_scenario("acknowledgement-not-stored", 1, Rules::all());
+    assert_eq!(outcome.complaint(), None);
+    assert!(outcome.verdict.coverage.outcomes.contains_key("share-refused"));
+}
+
+#[test]
 fn transactions_add_parts_to_some_simulations_and_change_no_others() {
     let mut with_transactions = 0;
     for seed in 1..=100 {

@@ -110,11 +110,13 @@ impl Report {
         if matches!(self.workload, Workload::Light | Workload::Restarts) || self.seeds.len() < ENOUGH {
             return Vec::new();
         }
-        if self.workload == Workload::Shares {
-            return missing_in_shares(&self.coverage);
-        }
         let is_missing = |situation: &&str| !self.situations.contains(situation);
         let mut situations = Vec::new();
+        if self.workload == Workload::Shares {
+            situations.extend(missing_in_shares(&self.coverage));
+            situations.extend(situations::OF_SHARES.into_iter().filter(is_missing));
+            return situations;
+        }
         if self.workload == Workload::Full {
             situations.extend(missing(&self.coverage));
             situations.extend(situations::OF_GROUPS.into_iter().filter(is_missing));
