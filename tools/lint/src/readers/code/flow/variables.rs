@@ -38,8 +38,8 @@ impl<'a> Flow<'a> {
     /// The settings of the object that the expression from `first` on creates, after what follows in its function.
     pub(in crate::readers::code) fn finally(&mut self, mut all: Outcomes<'a>, first: Token<'a>) -> Outcomes<'a> {
         let first = if first.parent().previous().is("new") { first.parent() } else { first };
-        let Some(sign) = first.earlier().take(3).find(|token| token.is_any(&["=", ":="])) else { return all };
-        let (name, end) = (sign.previous(), sign.parent().partner());
+        let Some((name, sign)) = assignment_of(first) else { return all };
+        let end = sign.parent().partner();
         for word in name.file.words(name.text(), sign.at..end.at).take(MAX_STEPS) {
             if word.assigned().is_some() || !self.step() {
                 break;
@@ -199,6 +199,17 @@ impl<'a> Flow<'a> {
         };
         Some(before.clone().then(change))
     }
+}
+
+/// The name to which a Go statement assigns the value that starts at `first`, and the statement's `=` or `:=`.
+/// For the call in `a, err := f()`, the name is `a`.
+fn assignment_of(first: Token<'_>) -> Option<(Token<'_>, Token<'_>)> {
+    let statement = || first.earlier().take_while(|token| !token.is_any(&[";", ":"]));
+    let sign = statement().find(|token| token.is_any(&["=", ":="]))?;
+    let commas = || statement().filter(|token| token.is(","));
+    let position = commas().filter(|comma| comma.at > sign.at).count();
+    let ends_of_names = Vec::from_iter([sign].into_iter().chain(commas().filter(|comma| comma.at < sign.at)));
+    Some((ends_of_names.iter().rev().nth(position)?.previous(), sign))
 }
 
 /// Whether the word declares another variable of the same name, in a block that `used` is not in.

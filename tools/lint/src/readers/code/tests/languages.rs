@@ -92,8 +92,11 @@ fn sarama() {
 
 #[test]
 fn other_clients_for_go() {
-    let frame =
-        |module| format!("package a\nimport (\n\"fmt\"\n\"github.com/{module}\"\n)\nfunc a() *kafka.Writer {{\n…\n}}");
+    let frame = |module| {
+        format!(
+            "package a\nimport (\n\"log\"\n\"example.com/bus\"\n\"github.com/{module}\"\n)\nfunc a() *kafka.Writer {{\n…\n}}"
+        )
+    };
     let cases = [
         (FOLLOWED, "return &kafka.Writer{\nAddr: kafka.TCP(all...),\nRequiredAcks: §,\n}"),
         (FOLLOWED, "w := &kafka.Writer{}\nw.RequiredAcks = §"),
@@ -104,7 +107,11 @@ fn other_clients_for_go() {
         (FOLLOWED, "var level int\nflag.IntVar(&level, \"acks\", §, \"\")\nreturn &kafka.Writer{RequiredAcks: level}"),
         (FOLLOWED, "flags.IntVarP(&o.Acks, \"acks\", \"a\", §, \"\")\nreturn &kafka.Writer{RequiredAcks: o.Acks}"),
         (SAFE, "c, err := kafka.DialLeader(x, n, a, t, 0)\nc.WriteMessages(m)"),
+        (SAFE, "c, err := kafka.DialLeader(x, n, a, t, 0)\nif err != nil {\nlog.Fatal(err)\n}\nc.WriteMessages(m)"),
+        (UNREAD, "c, err := kafka.DialLeader(x, n, a, t, 0)\nbus.Tune(c)\nc.WriteMessages(m)"),
         (MAY_BREAK, "c, err := dialer.DialLeader(x, n, a, t, 0)\nc.SetRequiredAcks(§)\nc.WriteMessages(m)"),
+        (FOLLOWED, "w, n := &kafka.Writer{}, 1\nw.RequiredAcks = §"),
+        (FOLLOWED, "n, w := count(), &kafka.Writer{}\nw.RequiredAcks = §"),
         (
             MAY_BREAK,
             "return &kafka.Writer{RequiredAcks: acks}\n}\nvar acks = -1\nfunc b() {¶b.go\nimport \"github.com/segmentio/kafka-go\"\nfunc init() {\nacks = §\n}",
