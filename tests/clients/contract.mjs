@@ -1,6 +1,7 @@
 // Shared code of the JavaScript client programs: arguments, records and output (see README.md).
 
 import { openSync, readFileSync, readSync, writeSync } from 'node:fs'
+import { createInterface } from 'node:readline'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { crc32 } from 'node:zlib'
@@ -20,6 +21,7 @@ export function readArguments() {
       compression: { ...text, default: 'none' },
       idempotence: { ...text, default: 'off' },
       gate: { ...text, default: '0' },
+      'second-gate': { ...text, default: '0' },
       seconds: { ...text, default: '0' },
       group: text,
       protocol: { ...text, default: 'classic' },
@@ -41,7 +43,7 @@ export function readArguments() {
       password: text
     }
   })
-  for (const number of ['partitions', 'records', 'size', 'gate', 'seconds', 'session', 'timeout']) {
+  for (const number of ['partitions', 'records', 'size', 'gate', 'second-gate', 'seconds', 'session', 'timeout']) {
     values[number] = Number(values[number])
   }
   values.bootstrap = values.bootstrap?.split(',')
@@ -77,18 +79,25 @@ export function flush() {
   }
 }
 
-// The records in groups. Waits at the gate for a line on standard input, and spreads the later records over --seconds.
+// The records in groups. Waits at each gate for a line on standard input, and spreads the records after the first gate
+// over --seconds.
 export async function* groups(args, most) {
   const file = openSync(args.values, 'r')
   let opened = args.gate === 0 ? performance.now() : undefined
-  if (args.gate > 0) process.stdin.once('data', () => { opened = performance.now() })
+  let limit = args['second-gate'] || args.records
+  if (args.gate > 0) {
+    createInterface({ input: process.stdin }).on('line', () => {
+      if (opened === undefined) opened = performance.now()
+      else limit = args.records
+    })
+  }
   const after = args.records - args.gate
   let number = 0
   while (number < args.records) {
     const share = opened === undefined ? 0 : (performance.now() - opened) / 1000 / args.seconds
     const due = args.seconds === 0 && opened !== undefined ? args.records : Math.ceil(args.gate + share * after)
     const group = []
-    while (number < Math.min(due, args.records) && group.length < most) {
+    while (number < Math.min(due, limit) && group.length < most) {
       const value = Buffer.alloc(args.size)
       readSync(file, value, 0, args.size, number * args.size)
       group.push({ number, partition: number % args.partitions, key: `key-${number}`, value })

@@ -37,6 +37,7 @@ def arguments():
     parser.add_argument("--compression", default="none")
     parser.add_argument("--idempotence", choices=["on", "off"], default="off")
     parser.add_argument("--gate", type=int, default=0)
+    parser.add_argument("--second-gate", type=int, default=0)
     parser.add_argument("--seconds", type=float, default=0)
     parser.add_argument("--before", type=float, default=0)
     parser.add_argument("--group")
@@ -142,24 +143,32 @@ def ready() -> None:
 
 
 class Pace:
-    """Waits at the gate for a line on standard input, and spreads the later records over --seconds.
+    """Waits at each gate for a line on standard input, and spreads the records after the first over --seconds.
 
     With `even`, the earlier records are spread evenly too. With --before, they are spread over that time in clumps, as
-    long as the gate is closed.
+    long as the first gate is closed.
     """
 
     CLUMP = 60
 
     def __init__(self, args, even=False):
         self.gate = args.gate
+        self.second_gate = args.second_gate
         self.started = time.monotonic()
         self.began = self.started if even else None
         self.step = args.seconds / max(1, args.records - args.gate)
         self.before = args.before / max(1, args.gate)
         self.opened = None
         self.open = threading.Event()
+        self.second_open = threading.Event()
         if self.gate > 0:
-            threading.Thread(target=lambda: (os.read(0, 1), self.open.set()), daemon=True).start()
+            threading.Thread(target=self.open_gates, daemon=True).start()
+
+    def open_gates(self) -> None:
+        for gate in (self.open, self.second_open):
+            while os.read(0, 1) not in (b"\n", b""):
+                pass
+            gate.set()
 
     def ahead(self, number):
         """The number of seconds to wait before asking again; 0 if it is time for this record."""
@@ -174,6 +183,9 @@ class Pace:
                 sys.stdout.flush()
                 return 0.01
             self.opened = time.monotonic()
+        if number == self.second_gate and not self.second_open.is_set():
+            sys.stdout.flush()
+            return 0.01
         ahead = self.opened + self.step * (number - self.gate) - time.monotonic()
         return ahead if ahead > 0.005 else 0
 

@@ -95,6 +95,8 @@ impl Group<'_> {
         let before = members.watch.see().committed.clone();
         cluster.kill(coordinator)?;
         ensure!(written < self.records.count(), "all was written before the coordinator was killed");
+        // The second gate has kept some records for the next coordinator, however long the kill took.
+        writer.open_gate();
         let on = |m: &mut Members<'_>| {
             let polled = m.watch.see();
             (0..m.group.records.partitions).all(|p| polled.committed.get(&p) > before.get(&p))
@@ -136,6 +138,7 @@ impl Group<'_> {
             ("size", self.size.to_string()),
             ("idempotence", "on".to_string()),
             ("gate", (count * 2 / 3).to_string()),
+            ("second-gate", (count - count / 8).to_string()),
             ("seconds", self.seconds.to_string()),
             ("before", self.before.to_string()),
         ];

@@ -82,7 +82,8 @@ impl Program {
         }
     }
 
-    /// Lets the program continue writing. It waits for this signal before the record that its option `--gate` names.
+    /// Lets the program continue writing. It waits for this signal before each of the records that its options `--gate`
+    /// and `--second-gate` name.
     pub(crate) fn open_gate(&mut self) {
         self.tell("go");
     }

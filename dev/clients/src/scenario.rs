@@ -155,19 +155,24 @@ impl Bench<'_> {
 
     fn start(&self, who: &str, scenario: Scenario, bootstrap: &str, pair: &Pair) -> anyhow::Result<Program> {
         let idempotent = scenario == Scenario::Kill && self.client.sends == Sends::Idempotent;
-        let seconds = if scenario == Scenario::Kill { self.seconds } else { 0.0 };
+        let count = self.records.count();
+        let (gate, second_gate, seconds) = match scenario {
+            Scenario::Steady => (0, 0, 0.0),
+            Scenario::Kill => (count / 2, count - count / 8, self.seconds),
+        };
         let mut arguments = Vec::new();
         for (name, value) in [
             ("mode", who.to_string()),
             ("bootstrap", bootstrap.to_string()),
             ("topic", pair.topic.clone()),
             ("partitions", self.records.partitions.to_string()),
-            ("records", self.records.count().to_string()),
+            ("records", count.to_string()),
             ("values", self.values.display().to_string()),
             ("size", self.size.to_string()),
             ("compression", pair.compression.to_string()),
             ("idempotence", if idempotent { "on" } else { "off" }.to_string()),
-            ("gate", if scenario == Scenario::Kill { self.records.count() / 2 } else { 0 }.to_string()),
+            ("gate", gate.to_string()),
+            ("second-gate", second_gate.to_string()),
             ("seconds", seconds.to_string()),
         ] {
             arguments.extend([format!("--{name}"), value]);
@@ -250,9 +255,7 @@ impl Bench<'_> {
         self.wait_for_writers(pairs, |_, acknowledged| acknowledged >= count * 2 / 5).await;
         // Each writer waits halfway through its records (`--gate`), or soon will. Release them together, so that they
         // write the second half at the same pace.
-        for writer in pairs.iter_mut().filter_map(|pair| pair.writer.as_mut()) {
-            writer.open_gate();
-        }
+        open_gates(pairs);
         self.wait_for_writers(pairs, |_, acknowledged| acknowledged >= count / 2 + count / 50).await;
 
         let (victim, led) = self.leader(admin, pairs).await?;
@@ -262,6 +265,8 @@ impl Bench<'_> {
             pair.note("the kill", middle);
         }
         let at_kill: Vec<usize> = pairs.iter().map(Pair::acknowledged).collect();
+        // On a busy machine, one writer can be seconds ahead of another. The second gate has kept it from finishing.
+        open_gates(pairs);
         for pair in pairs.iter() {
             let moved = |t: &bellwether_client::Topic| {
                 t.partitions.values().all(|p| p.leader.is_some_and(|leader| leader != victim))
@@ -322,6 +327,12 @@ impl Bench<'_> {
             }
         }
         bail!("it was not in the middle of writing")
+    }
+}
+
+fn open_gates(pairs: &mut [Pair]) {
+    for writer in pairs.iter_mut().filter_map(|pair| pair.writer.as_mut()) {
+        writer.open_gate();
     }
 }
 

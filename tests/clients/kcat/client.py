@@ -83,11 +83,11 @@ def produce(args):
     hearing = [threading.Thread(target=hear, args=(i, writer.stderr)) for i, writer in enumerate(writers)]
     for thread in hearing:
         thread.start()
-    # kcat only checks for delivery reports after reading a record, so late ones do not arrive while it waits at the
-    # gate. It therefore gets the records before the gate slowly while many reports are missing.
+    # kcat only checks for delivery reports after reading a record, so late ones do not arrive while it waits at a
+    # gate. It therefore gets the records before the second gate slowly while many reports are missing.
     pace = contract.Pace(args, even=True)
     for record in contract.records(args):
-        late = record.number < args.gate and record.number - heard > args.records // 20
+        late = record.number < args.second_gate and record.number - heard > args.records // 20
         while (ahead := pace.ahead(record.number) or late * 0.01) > 0:
             late = False
             for writer in writers:

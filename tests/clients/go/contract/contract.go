@@ -21,7 +21,8 @@ type Arguments struct {
 	Mode, Topic, Values, Compression string
 	Group, Protocol                  string
 	Bootstrap                        []string
-	Partitions, Count, Size, Gate    int
+	Partitions, Count, Size          int
+	Gate, SecondGate                 int
 	Idempotent                       bool
 	Seconds                          float64
 	Output, TransactionalID          string
@@ -45,7 +46,8 @@ func Read() Arguments {
 	flag.StringVar(&a.Compression, "compression", "none", "none, gzip, snappy, lz4 or zstd")
 	idempotence := flag.String("idempotence", "off", "on or off")
 	flag.IntVar(&a.Gate, "gate", 0, "number of the record before which to wait for a line on standard input")
-	flag.Float64Var(&a.Seconds, "seconds", 0, "time over which to spread the records after the gate")
+	flag.IntVar(&a.SecondGate, "second-gate", 0, "number of the record before which to wait for a second line")
+	flag.Float64Var(&a.Seconds, "seconds", 0, "time over which to spread the records after the first gate")
 	flag.StringVar(&a.Group, "group", "", "group id of a member")
 	flag.StringVar(&a.Protocol, "protocol", "classic", "group protocol: classic or consumer")
 	session := flag.Int("session", 3000, "session timeout in ms (classic protocol)")
@@ -78,8 +80,8 @@ type Record struct {
 	Headers    [][2]string
 }
 
-// Records calls write for each record. It waits at the gate for a line on standard input, and spreads the later records
-// over Seconds.
+// Records calls write for each record. It waits at each gate for a line on standard input, and spreads the records
+// after the first gate over Seconds.
 func (a Arguments) Records(write func(Record)) error {
 	file, err := os.Open(a.Values)
 	if err != nil {
@@ -87,6 +89,7 @@ func (a Arguments) Records(write func(Record)) error {
 	}
 	defer file.Close()
 	values := bufio.NewReaderSize(file, 1<<20)
+	input := bufio.NewReader(os.Stdin)
 	var opened time.Time
 	step := time.Duration(a.Seconds / float64(max(1, a.Count-a.Gate)) * float64(time.Second))
 	for number := range a.Count {
@@ -96,8 +99,11 @@ func (a Arguments) Records(write func(Record)) error {
 		}
 		if a.Gate > 0 && number >= a.Gate {
 			if number == a.Gate {
-				a.waitAtGate()
+				waitAtGate(input)
 				opened = time.Now()
+			}
+			if number == a.SecondGate {
+				waitAtGate(input)
 			}
 			if ahead := time.Until(opened.Add(step * time.Duration(number-a.Gate))); ahead > 5*time.Millisecond {
 				time.Sleep(ahead)
@@ -114,10 +120,10 @@ func (a Arguments) Records(write func(Record)) error {
 	return nil
 }
 
-func (a Arguments) waitAtGate() {
+func waitAtGate(input *bufio.Reader) {
 	open := make(chan struct{})
 	go func() {
-		bufio.NewReader(os.Stdin).ReadString('\n')
+		input.ReadString('\n')
 		close(open)
 	}()
 	for {

@@ -59,14 +59,15 @@ final class Contract {
     record Numbered(int number, int partition, byte[] key, byte[] value, List<Pair> headers) {}
 
     /**
-     * Passes on each record. Waits at the gate for a line on standard input, and spreads the later records over
-     * --seconds.
+     * Passes on each record. Waits at each gate for a line on standard input, and spreads the records after the first
+     * gate over --seconds.
      */
     void records(Consumer<Numbered> write) throws IOException, InterruptedException {
         int records = number("records");
         int partitions = number("partitions");
         int size = number("size");
         int gate = number("gate");
+        int secondGate = has("second-gate") ? number("second-gate") : 0;
         double stepNanos = Double.parseDouble(text("seconds")) * 1e9 / Math.max(1, records - gate);
         long opened = System.nanoTime();
         try (InputStream values = new BufferedInputStream(Files.newInputStream(Path.of(text("values"))), 1 << 20)) {
@@ -78,6 +79,9 @@ final class Contract {
                 if (gate > 0 && number == gate) {
                     waitAtGate();
                     opened = System.nanoTime();
+                }
+                if (secondGate > 0 && number == secondGate) {
+                    waitAtGate();
                 }
                 if (gate > 0 && number >= gate) {
                     long aheadMs = (opened + (long) (stepNanos * (number - gate)) - System.nanoTime()) / 1_000_000;
@@ -94,7 +98,7 @@ final class Contract {
     }
 
     private void waitAtGate() throws IOException, InterruptedException {
-        while (System.in.available() == 0) {
+        while (System.in.available() == 0 || System.in.read() != '\n') {
             flush();
             Thread.sleep(10);
         }
