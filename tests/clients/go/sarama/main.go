@@ -57,18 +57,17 @@ func produce(a contract.Arguments) error {
 	if err != nil {
 		return err
 	}
-	var settled sync.WaitGroup
-	settled.Add(2)
+	var pending sync.WaitGroup
 	go func() {
-		defer settled.Done()
 		for sent := range producer.Successes() {
 			contract.Settled(sent.Metadata.(int), sent.Partition, sent.Offset, nil)
+			pending.Done()
 		}
 	}()
 	go func() {
-		defer settled.Done()
 		for failed := range producer.Errors() {
 			contract.Settled(failed.Msg.Metadata.(int), 0, 0, failed.Err)
+			pending.Done()
 		}
 	}()
 	err = a.Records(func(r contract.Record) {
@@ -80,11 +79,12 @@ func produce(a contract.Arguments) error {
 			pair := sarama.RecordHeader{Key: []byte(header[0]), Value: []byte(header[1])}
 			message.Headers = append(message.Headers, pair)
 		}
+		pending.Add(1)
 		producer.Input() <- message
 	})
-	producer.AsyncClose()
-	settled.Wait()
-	return err
+	// Closing would fail the batches that sarama is still retrying.
+	pending.Wait()
+	return errors.Join(err, producer.Close())
 }
 
 func consume(a contract.Arguments) error {
