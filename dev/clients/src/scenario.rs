@@ -36,11 +36,14 @@ impl Scenario {
 
     /// The settings of its cluster, besides `--test-timeouts`.
     pub(crate) fn config(self) -> Vec<(String, String)> {
-        match self {
+        let session_ms = match self {
             // If a slow broker were fenced, a producer without idempotence would rightly write records twice.
-            Scenario::Steady => vec![("broker.session.timeout.ms".into(), "60000".into())],
-            Scenario::Kill => Vec::new(),
-        }
+            Scenario::Steady => "60000",
+            // Under this load, a flush can take over a second, and the controller answers no heartbeat meanwhile. With
+            // the test session of 500 ms, all brokers would be fenced, and sarama may fail a batch that has no leader.
+            Scenario::Kill => "3000",
+        };
+        vec![("broker.session.timeout.ms".into(), session_ms.into())]
     }
 }
 
