@@ -7,6 +7,7 @@ use std::process::Command;
 use std::time::Instant;
 
 use anyhow::Context as _;
+use bellwether_client::{Client as Admin, ClientConfig};
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
 use crate::security::{Listener, Node, PASSWORD, USER};
@@ -16,7 +17,9 @@ use crate::traces::judge_traces;
 /// The tests to run. Each copies records through a chain of groups whose members join and leave.
 pub(crate) const TESTS: [&str; 2] = ["TestTxnEtl", "TestGroupETL"];
 /// The tests of share groups that need a cluster. None has subtests.
-pub(crate) const SHARES: [&str; 3] = ["TestShareGroupETL", "TestShareGroupAckOnClose", "TestShareGroupOffsetsAdmin"];
+pub(crate) const SHARES: [&str; 3] = ["TestShareGroupETL", "TestShareGroupAckOnClose", OFFSETS_ADMIN];
+/// This test needs a coordinator that is ready: franz-go does not retry AlterShareGroupOffsets after NOT_COORDINATOR.
+const OFFSETS_ADMIN: &str = "TestShareGroupOffsetsAdmin";
 /// The tests of SASL. None has subtests.
 const LOGINS: [&str; 3] = ["TestOAuthAuth", "TestSCRAMAuth", "TestSCRAMAuthBadCredentials"];
 pub(crate) const RECORDS: &str = "20000";
@@ -50,7 +53,10 @@ impl Suite {
         ] {
             spec.config.push((name.into(), value.into()));
         }
-        let mut cluster = Cluster::start(spec).await?;
+        let mut cluster = match test {
+            OFFSETS_ADMIN => start_with_coordinator(spec).await?,
+            _ => Cluster::start(spec).await?,
+        };
         let (success, output) = self.run(test, &[("KGO_SEEDS", cluster.bootstrap().join(","))], &log)?;
         let outcome = match SHARES.contains(&test) {
             true => check(test, success, &output).map(|()| vec!["none".into()]),
@@ -104,6 +110,15 @@ impl Suite {
             .with_context(|| self.program.display().to_string())?;
         Ok((status.success(), String::from_utf8_lossy(&std::fs::read(log)?).into_owned()))
     }
+}
+
+/// Starts a cluster in which all groups have the same coordinator, and waits until it answers.
+async fn start_with_coordinator(mut spec: ClusterSpec) -> anyhow::Result<Cluster> {
+    spec.config.push(("offsets.topic.num.partitions".into(), "1".into()));
+    let cluster = Cluster::start(spec).await?;
+    let admin = Admin::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
+    admin.committed("any-group", "any-topic", 1).await.context("the group coordinator is not ready")?;
+    Ok(cluster)
 }
 
 /// Checks that a test has passed. Go also reports success for tests that are skipped or do not exist; here, those fail.
