@@ -28,6 +28,17 @@ SOURCES = ROOT / "packages"
 WINDOWS_ONLY = ["colorama==0.4.6", "distlib==0.4.5"]
 JUNIT = "org.junit.platform:junit-platform-console-standalone:1.13.4"
 MAVEN_DEPENDENCY = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1"
+# os.RemoveAll needs a call that wine 8 lacks (FileDispositionInformationEx). This test file turns on Go's own code for
+# older versions of Windows.
+GO_WITHOUT_POSIX_DELETE = """package main
+
+import _ "unsafe"
+
+//go:linkname useFallback internal/syscall/windows.TestDeleteatFallback
+var useFallback bool
+
+func init() { useFallback = true }
+"""
 
 # The runtime's version, the number of tests that passed, and the command of the parent that is to be killed.
 Result = tuple[str, int, list[Word]]
@@ -71,7 +82,9 @@ def java(project: Project) -> Result:
     copy = [f"{MAVEN_DEPENDENCY}:copy-dependencies", f"{MAVEN_DEPENDENCY}:copy", f"-Dartifact={JUNIT}"]
     project.download(*maven, *copy)
     project.here(*maven, "test-compile")
-    options = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
+    # Under wine 8, the default selector corrupts the JVM's native heap if one thread selects and another closes it.
+    selector = "-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.WindowsSelectorProvider"
+    options = ["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", selector]
     command: list[Word] = [program, *options, "-cp", "target/test-classes;target/dependency/*"]
     tests = [f"--select-class={path.stem}" for path in project.folder.glob("src/test/java/*Test.java")]
     launcher = "org.junit.platform.console.ConsoleLauncher"
@@ -86,12 +99,11 @@ def go(project: Project) -> Result:
     project.here("tar", "-xzf", project.file("bellwether-go-*.tar.gz"), "-C", "..")
     project.here("go", "mod", "edit", "-replace", "bellwether=../bellwether-go")
     project.download("go", "mod", "download")
-    for build in (["test", "-c", "-o", "tests.exe"], ["build", "-o", "parent.exe"]):
+    (project.folder / "wine_test.go").write_text(GO_WITHOUT_POSIX_DELETE)
+    for build in (["test", "-c", "-ldflags=-checklinkname=0", "-o", "tests.exe"], ["build", "-o", "parent.exe"]):
         project.here("go", *build, "-buildvcs=false", GOOS="windows", GOARCH="amd64", GOWORK="off")
     project.env["BELLWETHER_BINARY"] = windows(project.file("*-windows-x86_64.jar"))
-    # These two tests end with os.RemoveAll, which needs a call that wine 8 lacks (FileDispositionInformationEx).
-    skip = "-test.skip=TestAClientLogsInOverTLS|TestATokenNamesAnyUserAndOwnCertificatesStay"
-    output = project.wine(project.folder / "tests.exe", "-test.v", "-test.timeout=10m", skip)
+    output = project.wine(project.folder / "tests.exe", "-test.v", "-test.timeout=10m")
     passed = len(re.findall("^--- PASS", output, re.MULTILINE))
     return project.here("go", "env", "GOVERSION"), passed, [project.folder / "parent.exe"]
 
