@@ -33,8 +33,11 @@ pub fn security(data: &[u8]) {
     let mechanism = match choice % 8 {
         0 => {
             let _ = (jaas::sections(&text), jaas::inline("", &text));
-            let users = jaas::users("", &format!("user_a={}", jaas::quoted(&text))).expect("what we quote we can read");
-            return assert!(users[0].1.matches(text.as_bytes()));
+            let users = jaas::users("", &format!("user_a={}", jaas::quoted(&text)));
+            if text.contains(char::REPLACEMENT_CHARACTER) {
+                return assert!(users.is_err(), "a password that was not UTF-8 must be refused");
+            }
+            return assert!(users.expect("what we quote we can read")[0].1.matches(text.as_bytes()));
         }
         // Skip PKCS#12 stores and encrypted keys: the input would choose how long the key derivation takes.
         1 if data.first() != Some(&0x30) && !text.contains("ENCRYPTED") => {
