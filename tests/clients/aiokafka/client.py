@@ -1,6 +1,7 @@
 """aiokafka as a client program that follows ../README.md."""
 
 import asyncio
+import contextlib
 import sys
 import threading
 from argparse import Namespace
@@ -9,6 +10,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).parent.parent))
 
 from aiokafka.abc import AbstractTokenProvider
+from aiokafka.consumer.fetcher import Fetcher
 from aiokafka.errors import KafkaError
 from aiokafka.protocol.commit import OffsetFetchRequest
 
@@ -19,6 +21,18 @@ from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, ConsumerRebalanceListen
 # Since version 2, OffsetFetch responses have a top-level error, which aiokafka 0.14.0 ignores: if the coordinator has
 # moved, a member concludes that nothing is committed, and reads from the start. Version 1 has an error per partition.
 OffsetFetchRequest._CLASSES = OffsetFetchRequest._CLASSES[:1]
+
+close_fetcher = Fetcher.close
+
+
+async def close_fetcher_quietly(fetcher: Fetcher) -> None:
+    """A consumer of aiokafka 0.14.0 cancels its fetches when it stops. If one of them is waiting to retry, `stop`
+    raises CancelledError, on Kafka too. Our broker answers sooner after a failover, which makes that more likely."""
+    with contextlib.suppress(asyncio.CancelledError):
+        await close_fetcher(fetcher)
+
+
+Fetcher.close = close_fetcher_quietly
 
 
 class Token(AbstractTokenProvider):
