@@ -160,6 +160,13 @@ impl History {
         (!was_in_flight).then(|| self.first_life_of(number))
     }
 
+    /// The life of the topic at a time. None during a deletion.
+    pub(super) fn life_at(&self, at: Instant) -> Option<usize> {
+        let has_ended = |deletion: &&Deletion| deletion.ended.is_some_and(|ended| ended < at);
+        let life = self.deletions.iter().take_while(has_ended).count();
+        self.deletions.get(life).is_none_or(|next| at < next.began).then_some(life)
+    }
+
     /// The topic at the end of one of its lives.
     pub(super) fn stored(&self, life: usize) -> Option<&Stored> {
         self.deletions.get(life).map_or(&self.stored_at_the_end, |deletion| &deletion.stored).as_ref()

@@ -8,6 +8,7 @@
 mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Instant;
 
 use super::Judge;
 use crate::report::{Event, Read};
@@ -150,7 +151,7 @@ impl Judge<'_> {
                 }
                 Event::Read(Read { partition, offset, number: Ok(number) }) => {
                     let record = Record { partition: *partition, offset: *offset, number: *number };
-                    let life = self.history.life_of(record.number).or_else(|| self.life_that_stores(&record));
+                    let life = self.life_of_read(&record, at);
                     life_of_last_read.insert((position, record.partition), life);
                     if seen.insert(record) {
                         continue;
@@ -169,9 +170,11 @@ impl Judge<'_> {
         None
     }
 
-    fn life_that_stores(&self, record: &Record) -> Option<usize> {
+    /// The life in which a member has read a record. One that was in flight can have the same offset in two lives, so
+    /// only the time of the read tells them apart. None if that leaves it open.
+    fn life_of_read(&self, record: &Record, at: Instant) -> Option<usize> {
         let stores_it = |life: &usize| self.history.stored(*life).is_some_and(|stored| stored.records.contains(record));
-        (0..=self.history.deletions.len()).find(stores_it)
+        self.history.life_of(record.number).or_else(|| self.history.life_at(at).filter(stores_it))
     }
 
     /// An application sends the records of an aborted transaction again, so reading them repeats them.

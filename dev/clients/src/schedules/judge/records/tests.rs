@@ -181,6 +181,33 @@ fn a_record_that_was_in_flight_must_not_be_read_again_after_its_commit() {
 }
 
 #[test]
+fn a_record_that_was_sent_again_after_a_deletion_is_read_in_both_lives() {
+    let first = read(log(NEW)[0]);
+    let mut history = two_lives([], [first.clone()]);
+    history.deletions[0].in_flight = NEW;
+    // The record reaches the old topic after we have read that, and its acknowledgement is lost.
+    let began = history.deletions[0].began;
+    history.processes[0].events.splice(0..0, [(began, first), (began, commit(1))]);
+    assert_eq!(passes_with(&history), [].into());
+}
+
+#[test]
+fn a_record_that_we_have_seen_in_both_lives_is_judged_in_each() {
+    let first = read(log(OLD)[0]);
+    let in_both = |before: Vec<Event>, after: Vec<Event>| {
+        let mut history = two_lives(before, after);
+        history.sent.truncate(OLD.end);
+        history.deletions[0].in_flight = OLD;
+        history.stored_at_the_end = stored(log(OLD), OLD.end);
+        history
+    };
+    let (once, twice) = (vec![first.clone(), commit(1)], vec![first.clone(), commit(1), first]);
+    assert_eq!(passes_with(&in_both(once.clone(), once.clone())), [].into());
+    assert_eq!(kinds(&in_both(twice.clone(), once.clone())), [Kind::Repeated]);
+    assert_eq!(kinds(&in_both(once, twice)), [Kind::Repeated]);
+}
+
+#[test]
 fn a_record_may_be_read_again_only_until_it_is_committed() {
     let first = read(log(0..3)[0]);
     assert_eq!(kinds(&one_life([first.clone(), first.clone(), commit(1)])), []);
