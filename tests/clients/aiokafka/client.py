@@ -27,7 +27,7 @@ close_fetcher = Fetcher.close
 
 async def close_fetcher_quietly(fetcher: Fetcher) -> None:
     """A consumer of aiokafka 0.14.0 cancels its fetches when it stops. If one of them is waiting to retry, `stop`
-    raises CancelledError, on Kafka too. Our broker answers sooner after a failover, which makes that more likely."""
+    raises CancelledError, on Kafka too. Just after a failover, we have seen that more often on our broker."""
     with contextlib.suppress(asyncio.CancelledError):
         await close_fetcher(fetcher)
 
